@@ -115,6 +115,33 @@ class HandoutSiteIT {
         assertTrue(browser.value("document.querySelector('#_found ol').textContent").contains("CheckQuorum"));
     }
 
+    @ParameterizedTest
+    @DisplayName("puts a class's own section first")
+    @CsvSource({"Store, Store", "store, Store", "dev.assay.kit.Node, Node"})
+    void ownSectionFirst(String words, String type) throws Exception {
+        searchFor(words);
+        assertEquals("#" + type, browser.value("document.querySelector('#_found a').hash"));
+    }
+
+    @Test
+    @DisplayName("puts an exact phrase before sections that only have its words")
+    void phraseFirst() throws Exception {
+        searchFor("end-to-end");
+        String first = browser.value("document.querySelector('#_found a').innerText");
+        assertTrue(first.matches("(?is).*end.to.end.*"), first);
+    }
+
+    @Test
+    @DisplayName("says so if the search index does not load")
+    void missingIndex() throws Exception {
+        Path site = Files.createDirectories(folder.resolve("incomplete/assets")).getParent();
+        for (String file : List.of("index.html", "assets/site.js", "assets/site.css", "assets/lunr.js")) {
+            Files.copy(folder.resolve("site").resolve(file), site.resolve(file));
+        }
+        searchFor(site.resolve("index.html").toUri(), "timer");
+        assertTrue(browser.value("document.getElementById('_found').innerText").contains("could not be loaded"));
+    }
+
     /** 0 for a handout, 1 for a guide, and 2 for the API reference. */
     private static int groupOf(String href) {
         String file = href.replaceFirst("#.*", "");
@@ -125,7 +152,11 @@ class HandoutSiteIT {
     }
 
     private static void searchFor(String words) throws InterruptedException {
-        browser.open(page("index.html"));
+        searchFor(page("index.html"), words);
+    }
+
+    private static void searchFor(URI page, String words) throws InterruptedException {
+        browser.open(page);
         browser.press("/", "Slash", 191, "/");
         browser.call("Input.insertText", Map.of("text", words));
         promised("new Promise(done => { const look = () => "

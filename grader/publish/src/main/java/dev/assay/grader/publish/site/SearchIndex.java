@@ -16,9 +16,10 @@ final class SearchIndex {
      * @param kind the kind of its page, by which results are grouped
      * @param page the title of its page
      * @param title its heading; the page's title where the page has not come to a heading yet
+     * @param type the name of the class or interface that it documents; null for any other section
      * @param text all of it, in plain words
      */
-    private record Section(String href, String kind, String page, String title, String text) {}
+    private record Section(String href, String kind, String page, String title, String type, String text) {}
 
     private SearchIndex() {}
 
@@ -43,6 +44,7 @@ final class SearchIndex {
         private final StringBuilder text = new StringBuilder();
         private String href;
         private String title;
+        private String type;
 
         Reader(Page page, List<Section> sections) {
             this.page = page;
@@ -59,6 +61,7 @@ final class SearchIndex {
                     close();
                     href = page.file() + "#" + heading.id();
                     title = heading.text();
+                    type = heading.is("section.type > h2") ? heading.id() : null;
                 }
                 default -> {
                     node.childNodes().forEach(this::read);
@@ -68,7 +71,7 @@ final class SearchIndex {
         }
 
         void close() {
-            sections.add(new Section(href, page.kind(), page.title(), title, text.toString().strip().replaceAll("\\s+", " ")));
+            sections.add(new Section(href, page.kind(), page.title(), title, type, text.toString().strip().replaceAll("\\s+", " ")));
             text.setLength(0);
         }
     }

@@ -2,7 +2,7 @@
 (() => {
   'use strict';
   const RESULTS_PER_PAGE = 20;
-  // Results are grouped by the kind of their page. The API reference comes after these.
+  // Equally exact results are grouped by the kind of their page. The API reference comes after these.
   const KINDS = ['Lab', 'Labs', 'Guide'];
   const LONGEST = 140;
   const search = document.querySelector('.search');
@@ -15,6 +15,7 @@
   let sections = null;
   let index = null;
   let loading = false;
+  let hasFailed = false;
 
   // A page that was opened from a folder may load scripts, but no other data: so the index is a script too.
   const load = (file) => new Promise((done, failed) => {
@@ -36,9 +37,7 @@
     .flatMap((part, at, parts) => [...new Set([part, parts.slice(at).join('')])]);
   const withParts = (text) => [text, ...text.split(BETWEEN_WORDS).flatMap(laterParts)].join(' ');
 
-  const prepare = async () => {
-    if (loading) return;
-    loading = true;
+  const build = async () => {
     await Promise.all([load('lunr.js'), load('search-index.js')]);
     lunr.Pipeline.registerFunction(bothForms, 'bothForms');
     lunr.tokenizer.separator = BETWEEN_WORDS;
@@ -52,12 +51,37 @@
       sections.forEach(({ title, page, text }, place) =>
         this.add({ title: withParts(title), page: withParts(page), text: withParts(text), place }));
     });
+  };
+
+  // After a failure, the next visit to the box tries again.
+  const prepare = async () => {
+    if (loading) return;
+    loading = true;
+    hasFailed = false;
+    try {
+      await build();
+    } catch (error) {
+      console.error('The search index could not be loaded.', error);
+      loading = false;
+      hasFailed = true;
+    }
     show();
   };
 
   // Names in code are words too: Node.timer(String) has three.
   const BETWEEN_WORDS = /[^\p{L}\p{N}]+/u;
-  const words = () => query.value.toLowerCase().split(BETWEEN_WORDS).filter((word) => word);
+  const wordsOf = (text) => text.toLowerCase().split(BETWEEN_WORDS).filter((word) => word);
+  const words = () => wordsOf(query.value);
+
+  // Finds a query of several words as it was typed, whatever stands between them; null for a single word.
+  const phrase = () => (words().length < 2 ? null
+    : new RegExp(`(?<![\\p{L}\\p{N}])${words().join('[^\\p{L}\\p{N}]+')}(?![\\p{L}\\p{N}])`, 'iu'));
+
+  // First the class that the query names, with or without its outer class and package. Then the phrase in a heading or a text.
+  const exactness = ({ type, page, title, text }, exact) => {
+    const isNamed = type && ` ${wordsOf(`${page}.${type}`).join(' ')}`.endsWith(` ${words().join(' ')}`);
+    return [isNamed, exact?.test(title), exact?.test(text), true].findIndex(Boolean);
+  };
 
   const group = ({ kind }) => (KINDS.includes(kind) ? KINDS.indexOf(kind) : KINDS.length);
 
@@ -67,10 +91,12 @@
       q.term(word, { boost: 10, usePipeline: true });
       q.term(word, { wildcard: lunr.Query.wildcard.TRAILING, usePipeline: false });
     }).map((match) => [match.ref, match.score])));
+    const exact = phrase();
     return [...(scores[0] ?? new Map()).keys()]
       .filter((ref) => scores.every((each) => each.has(ref)))
       .map((ref) => ({ section: sections[ref], score: scores.reduce((sum, each) => sum + each.get(ref), 0) }))
-      .sort((one, other) => group(one.section) - group(other.section) || other.score - one.score)
+      .map((match) => ({ ...match, rank: exactness(match.section, exact) }))
+      .sort((one, other) => one.rank - other.rank || group(one.section) - group(other.section) || other.score - one.score)
       .map((match) => match.section);
   };
 
@@ -81,10 +107,12 @@
     return made;
   };
 
-  // A piece of the text around the first word that was looked for, with that word marked.
+  // A piece of the text around the phrase, or else the first word that was looked for, with that marked.
   const excerpt = (text) => {
     const lower = text.toLowerCase();
-    const hit = words().map((word) => ({ word, at: lower.indexOf(word) })).find(({ at }) => at >= 0);
+    const whole = phrase()?.exec(text);
+    const hit = whole ? { word: whole[0], at: whole.index }
+      : words().map((word) => ({ word, at: lower.indexOf(word) })).find(({ at }) => at >= 0);
     const from = hit ? Math.max(0, text.lastIndexOf(' ', hit.at - 50)) : 0;
     const to = text.length > from + LONGEST ? text.lastIndexOf(' ', from + LONGEST) : text.length;
     const end = to < text.length ? ' …' : '';
@@ -114,6 +142,7 @@
 
   const show = () => {
     found.hidden = words().length === 0;
+    if (!index) count.textContent = hasFailed ? 'The search index could not be loaded. Reload the page to try again.' : '';
     if (found.hidden || !index) return;
     results = matches();
     count.textContent = ['Nothing found', '1 result'][results.length] ?? `${results.length} results`;
