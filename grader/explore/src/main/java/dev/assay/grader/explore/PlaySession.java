@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.PlayOrder;
 import dev.assay.exam.protocol.PlayView;
 import dev.assay.grader.explore.PageState.Comparison;
 import dev.assay.grader.explore.PageState.Side;
+import dev.assay.grader.input.io.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -275,9 +276,9 @@ public final class PlaySession implements AutoCloseable {
         try {
             List<Path> files = saver.save(new SavedSession(runs, current, step));
             return ("Saved %s and your position as %s. The branch \"%s\" is also the JUnit test %s. To keep the test,"
-                    + " move it to src/test/java/plays.")
+                    + " move it to src/test/java/plays. To reopen the session, run: assay explore %s")
                     .formatted(runs.size() == 1 ? "1 branch" : runs.size() + " branches", files.getFirst(),
-                            branch().name(), files.getLast());
+                            branch().name(), files.getLast(), Shell.ofUser().quote(files.getFirst()));
         } catch (IOException e) {
             throw new PlayRefused("The session could not be saved: " + e);
         }

@@ -32,13 +32,16 @@ export function moveInWords(state, move) {
   const rest = words.join(' ');
   const [first, second, ...others] = words.map(word => word === '*' ? 'any' : word);
   const named = words.filter(word => word !== '*').join(' ');
-  const message = others.length > 0 ? `${others.join(' ')} from ${first} to ${second}` : `The message ${named}`;
-  const pending = words.length === 1 ? `What ${first} is about to do` : `“${named}”`;
+  // A name that has only wildcards selects the first of its kind.
+  const the = (kind, name = `“${named}”`) => named ? `${kind} ${name}` : `first ${kind}`;
+  const message = others.length > 0 ? `${others.join(' ')} from ${first} to ${second}` : `The ${the('message', named)}`;
+  const event = named ? `“${named}”` : 'any event';
+  const pending = !named ? 'Every event' : words.length === 1 ? `What ${first} is about to do` : event;
   const link = `The link ${words[2] ? `between ${first} and` : `from ${first} to`} ${second}`;
   return {
     next: 'The next event happens.',
     run: `${rest} ms pass without new faults.`,
-    until: `Time passes until “${named}” is about to happen.`,
+    until: `Time passes until ${event} is about to happen.`,
     hold: `${pending} is delayed.`,
     release: `${pending} is released.`,
     ask: `Request: ${labelOf(state, rest) || rest}.`,
@@ -47,7 +50,7 @@ export function moveInWords(state, move) {
     deliver: `${message} is delivered.`,
     lose: `${message} is dropped.`,
     double: `${message} is duplicated.`,
-    timer: `The timer “${named}” fires.`,
+    timer: `The ${the('timer')} fires.`,
     cut: `${link} is cut.`,
     mend: `${link} is repaired.`,
     isolate: `${first} is cut off from all other nodes.`,
@@ -57,12 +60,12 @@ export function moveInWords(state, move) {
       ? `${first} will crash in its next handler, after ${counted(Number(others[0]), 'effect')}.`
       : `${first} crashes.`,
     boot: `${first} restarts.`,
-    pass: `The call “${named}” succeeds.`,
-    'lose-call': `The request of the call “${named}” is dropped.`,
-    'lose-answer': `The call “${named}” takes effect, but its reply is dropped.`,
-    late: `The call “${named}” will arrive after its caller has given up.`,
-    'die-before': `The caller crashes before the call “${named}”.`,
-    'die-after': `The call “${named}” takes effect, and the caller crashes.`,
+    pass: `The ${the('call')} succeeds.`,
+    'lose-call': `The request of the ${the('call')} is dropped.`,
+    'lose-answer': `The ${the('call')} takes effect, but its reply is dropped.`,
+    late: `The ${the('call')} will arrive after its caller has given up.`,
+    'die-before': `The caller crashes before the ${the('call')}.`,
+    'die-after': `The ${the('call')} takes effect, and the caller crashes.`,
   }[verb] ?? move;
 }
 

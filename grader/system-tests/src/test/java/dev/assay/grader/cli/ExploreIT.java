@@ -202,6 +202,7 @@ class ExploreIT {
         String branches = text("#branch-list");
         press("s");
         shows("#notice", "Saved 2 branches");
+        shows("#notice", "assay explore assay-out/plays/play-2.json");
         endExplorer();
 
         explore("assay-out/plays/play-2.json");
