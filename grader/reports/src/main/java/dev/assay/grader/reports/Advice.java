@@ -42,6 +42,10 @@ public final class Advice {
 
     /** Says where points were lost if the first failure is elsewhere, such as in the step of an earlier checkpoint. */
     static Optional<String> aboutPoints(Scorecard card) {
+        if (card.isSelection()) {
+            // The tests that did not run may lose points to the same bug.
+            return Optional.empty();
+        }
         if (hasFullScore(card)) {
             // A test with points can have failed at no cost if staff have corrected it.
             return start(card).map(_ -> Failures.of(card).stream().anyMatch(test -> test.max() > 0)
@@ -160,7 +164,8 @@ public final class Advice {
         if (card.tests().stream().anyMatch(TestScore::isNotCounted)) {
             return "Start with %s.".formatted(id(start));
         }
-        return (somethingWaits ? "Start with %s. The skipped tests will run once it passes." : "Only %s failed.")
+        String alone = card.isSelection() ? "Of the selected tests, only %s failed." : "Only %s failed.";
+        return (somethingWaits ? "Start with %s. The skipped tests will run once it passes." : alone)
                 .formatted(id(start));
     }
 

@@ -18,6 +18,8 @@ import java.util.Optional;
 /** Writes failed tests to a terminal, in full or on one line, and the output of single tests. */
 final class TerminalFailure {
     private static final int MAX_LINES_OF_ONLY_TEST = 60;
+    private static final int MAX_OUTPUT_LINE_CHARS = 1_200;
+    private static final int OUTPUT_END_CHARS = 200;
 
     private final Scorecard card;
     private final TerminalPage page;
@@ -191,8 +193,21 @@ final class TerminalFailure {
         page.line(" ".repeat(INDENT) + page.paint(Colour.CYAN, "output"));
         String bar = " ".repeat(INDENT + LABEL - 2) + page.paint(Colour.DIM, style.isPlain() ? "|" : "│");
         for (String line : lines) {
-            page.line(line.isEmpty() ? bar : bar + " " + line);
+            page.line(line.isEmpty() ? bar : bar + " " + shortened(line));
         }
+    }
+
+    /** A line that would fill the screen keeps only its ends. The page and a replay have all of it. */
+    private static String shortened(String line) {
+        int length = line.codePointCount(0, line.length());
+        if (length <= MAX_OUTPUT_LINE_CHARS) {
+            return line;
+        }
+        return "%s ... (%d characters cut) ... %s"
+                .formatted(
+                        line.substring(0, line.offsetByCodePoints(0, OUTPUT_END_CHARS)),
+                        length - 2 * OUTPUT_END_CHARS,
+                        line.substring(line.offsetByCodePoints(line.length(), -OUTPUT_END_CHARS)));
     }
 
     private boolean isOnlyTest() {
@@ -208,8 +223,7 @@ final class TerminalFailure {
         if (test.status() == TestStatus.PASSED) {
             return page.paint(Colour.GREEN, style.isPlain() ? "+" : "✓");
         }
-        boolean isSpent = test.status() == TestStatus.SPENT;
-        return page.paint(Colour.RED, style.isPlain() ? (isSpent ? "!" : "x") : (isSpent ? "◌" : "✗"));
+        return page.paint(Colour.RED, style.isPlain() ? "x" : "✗");
     }
 
     private static String name(TestScore test) {

@@ -60,8 +60,9 @@ record WatchProgress(LabManifest lab, Scorecard card, Map<String, TestScore> kno
         List<TestScore> tests = last(step);
         String count = StepText.passed(tests) + (notRun(step) == 0 ? "" : ", %d not run".formatted(notRun(step)));
         long waiting = count(tests, TestScore::waits);
-        boolean awaitsGrading =
-                !step.parts().isEmpty() && lab.guidance().closed().containsAll(step.parts());
+        boolean awaitsGrading = !step.parts().isEmpty()
+                && lab.guidance().closed().containsAll(step.parts())
+                && tests.stream().noneMatch(test -> step.parts().contains(test.part()));
         String finished = waiting > 0 ? waiting + " waiting" : awaitsGrading ? "answered" : "passed";
         String result =
                 isFinished(step) ? finished : tests.stream().allMatch(TestScore::notStarted) ? "not started" : count;

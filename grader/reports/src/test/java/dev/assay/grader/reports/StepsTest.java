@@ -149,6 +149,16 @@ class StepsTest {
     }
 
     @Test
+    @DisplayName("a selection does not say what its failures cost, because other tests may fail too")
+    void selectionWithFullPoints() {
+        LabManifest selected = LAB.withTests(List.of(test("P2", 0), test("A1", 100_00)));
+        Scorecard card = card(selected, List.of(), failed("P2", "size"), passed("A1"));
+
+        assertTrue(Advice.of(card).orElseThrow().startsWith("All graded tests passed"));
+        assertEquals(Optional.of("Start with P2, in step A (Add nodes)."), Advice.of(card.asSelectionOf(LAB)));
+    }
+
+    @Test
     @DisplayName("failures with the same statement have one cause, unless only one of them is hidden")
     void oneCause() {
         Scorecard card = card(LAB, List.of(), failed("P2", "size"), failed("P3", "size"), failed("A1", "size"));
@@ -620,6 +630,9 @@ class StepsTest {
                                 List.of()))));
         String checked = shown(card(lab.withPublicTests(), List.of(), passed("P2")), false);
         assertTrue(checked.contains("answered\nOnly grading checks all answers of step A."), checked);
+        Scorecard selected =
+                card(lab.withPublicTests(), List.of(), passed("P2")).asSelectionOf(lab);
+        assertEquals(List.of(), StepText.notes(selected));
         Scorecard graded = card(lab, List.of(), passed("P2"), passed("A1"));
         assertEquals("passed", StepText.result(graded, graded.steps().getFirst()));
     }
@@ -707,9 +720,19 @@ class StepsTest {
     }
 
     /** A check that ran only P4, which printed a hundred lines. */
+    @Test
+    void aPrintedLineThatWouldFillTheScreenKeepsItsEnds() {
+        String text = shown(partialCheck("a".repeat(4_000) + "z".repeat(4_000)), false);
+
+        assertTrue(text.contains("| " + "a".repeat(200) + " ... (7600 characters cut) ... " + "z".repeat(200)), text);
+    }
+
     private static Scorecard partialCheck() {
-        String printed =
-                IntStream.rangeClosed(1, 100).mapToObj(i -> "print " + i).collect(Collectors.joining("\n"));
+        return partialCheck(
+                IntStream.rangeClosed(1, 100).mapToObj(i -> "print " + i).collect(Collectors.joining("\n")));
+    }
+
+    private static Scorecard partialCheck(String printed) {
         Outcome failure = new Outcome(
                 "P4",
                 Outcome.Status.FAILED,

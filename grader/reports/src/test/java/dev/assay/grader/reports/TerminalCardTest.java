@@ -50,7 +50,7 @@ class TerminalCardTest {
                 when  schedule 3 of 10 was the first to fail
                 hint  Hint of A1.
 
-            ◌ B1  Walks far                               hidden  0 / 37
+            ✗ B1  Walks far                               hidden  0 / 37
                 why   Spent.
                 when  schedule 42 of 100 was the first to fail
 

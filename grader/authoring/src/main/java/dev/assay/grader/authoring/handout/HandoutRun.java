@@ -34,7 +34,7 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces, bo
     /** What students type in their project. */
     private static final String PROGRAM = "./assay";
     private static final Style STYLE = Style.DEFAULT.startedAs(PROGRAM);
-    private static final Pattern FAILURE = Pattern.compile("[✗◌] (\\S+)  .*", Pattern.DOTALL);
+    private static final Pattern FAILURE = Pattern.compile("✗ (\\S+)  .*", Pattern.DOTALL);
 
     /** A check with whole recordings. */
     public HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {

@@ -28,7 +28,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, IntSupp
     private static final int STANDARD_COLUMNS = 100;
 
     /** All that scorecards, recordings and progress are drawn with; a console shows all of it, or gets plain ASCII. */
-    static final String MARKS = "─█░✓✗◌○★☆…⋮→·";
+    static final String MARKS = "─█░✓✗○★☆…⋮→·";
 
     private static final List<String> CI_VARIABLES = List.of("CI", "GITHUB_ACTIONS", "TF_BUILD", "TEAMCITY_VERSION");
 

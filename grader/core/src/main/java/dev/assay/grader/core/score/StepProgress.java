@@ -32,8 +32,9 @@ public record StepProgress(
         unwritten = List.copyOf(unwritten);
     }
 
+    /** The tests that were left out may be those that check the answers. */
     StepProgress withUnselected(long count) {
-        return new StepProgress(id, title, state, tests, unwritten, awaitsGrading, count);
+        return new StepProgress(id, title, state, tests, unwritten, awaitsGrading && count == 0, count);
     }
 
     /** The states of a step. The first step that is neither passed nor deferred is the student's next step. */
