@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import com.sun.net.httpserver.SimpleFileServer.OutputLevel;
+import dev.assay.grader.input.lab.Installation;
+import dev.assay.grader.publish.site.SpoilerPage;
 import dev.assay.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -219,6 +222,17 @@ class InstalledProgramIT {
     }
 
     @Test
+    @DisplayName("gives a learner the same spoiler page as the checkout does")
+    void spoilers() throws Exception {
+        assertSays(0, "chat-spoilers.html", assay("start", "chat", "learner"));
+
+        Installation checkout = new Installation(Path.of(System.getProperty("assay.home")), Optional.of(Checkout.root()));
+        assertEquals(
+                SpoilerPage.of(checkout, checkout.labFolders().lab("chat").manifest()),
+                Files.readString(folder.resolve("learner/handouts/chat-spoilers.html")));
+    }
+
+    @Test
     @DisplayName("has the manual, and every file that it links to")
     void manual() throws IOException {
         assertTrue(Files.exists(installed.resolve("share/docs/tutorials/first-term.md")));
@@ -242,7 +256,7 @@ class InstalledProgramIT {
     }
 
     @Test
-    @DisplayName("has no solution in it, and says so to who wants to prove its labs")
+    @DisplayName("has no solution's source files, and says so to who wants to prove its labs")
     void noSolutions() throws Exception {
         try (Stream<Path> files = Files.walk(installed.resolve("share"))) {
             assertFalse(files.filter(file -> !file.endsWith("docs/reference") && !isOfExample(file))

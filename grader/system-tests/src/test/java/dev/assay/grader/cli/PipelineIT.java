@@ -133,7 +133,7 @@ class PipelineIT {
                             .map(ZipEntry::getName)
                             .filter(
                                     path -> path.matches(
-                                            "[^/]+/(share/)?(labs/(?!kit/|framework/(exam|simulator)/src/main/)|solutions/|skeletons/).*[^/]"))
+                                            "[^/]+/(share/)?(labs/(?!kit/|framework/(exam|simulator)/src/main/)|solutions/|skeletons/|spoilers/).*[^/]"))
                             .toList());
         }
         String assay = "../" + name + "/bin/assay ";

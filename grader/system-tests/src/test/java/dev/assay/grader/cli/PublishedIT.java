@@ -74,6 +74,7 @@ class PublishedIT {
     @DisplayName("holds no hidden test, no seed, no solution, no cache and nothing of the JDK, for any lab")
     void nothingHidden() throws Exception {
         assertEquals(List.of(), Leaks.in(published, secrets));
+        assertEquals(List.of(), below(published, "spoilers.html"));
     }
 
     @Test

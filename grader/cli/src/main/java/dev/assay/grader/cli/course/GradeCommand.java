@@ -260,7 +260,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
         OutputFolder folder = OutputFolder.asked(spec, out);
         if (lab.lacksHiddenTests()) {
             throw usage("cannot grade %s, because its hidden tests are not installed; %s".formatted(
-                    labId, "add --public to grade without them (`assay check` runs the public tests too)"));
+                    labId, "add --public to grade without them (`assay check` runs all tests that a project has)"));
         }
         return new Job(program, lab, publicTests ? onShelf : lab, folder, audience, classroom50);
     }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         description = {
             "Package Assay itself for installation on another machine.",
             "It writes a .zip and a .tar.gz. The unpacked program needs a JDK 25 and no build step.",
-            "The archives contain the compiled hidden tests, so keep them from students. They contain no solutions."
-                    + " With --no-labs, they contain no tests either."
+            "The archives contain the compiled hidden tests, and the pages with solutions that `assay start` copies, so"
+                    + " keep them from students. With --no-labs, they contain neither."
         },
         exitCodeList = {
             "0:The archives were written.",

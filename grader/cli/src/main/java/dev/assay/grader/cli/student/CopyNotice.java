@@ -79,8 +79,15 @@ record CopyNotice(Optional<String> tests) {
         LabManifest manifest = LabManifest.read(copy.resolve(Lab.MANIFEST));
         boolean hasOpenTests = manifest.tests().stream().anyMatch(LabManifest.Test::isOpen);
         boolean hasStress = !manifest.guidance().stress().isEmpty();
-        StudentPackage.LabCopy expected =
-                StudentPackage.copyOf(lab, new StudentPackage.Contents(hasOpenTests, hasStress));
+        boolean hasClosedTests = manifest.tests().stream()
+                .filter(LabManifest.Test::isOpen)
+                .flatMap(test -> lab.manifest().test(test.id()).stream())
+                .anyMatch(lab.manifest().guidance()::isClosed);
+        StudentPackage.LabCopy expected = StudentPackage.copyOf(
+                lab,
+                hasClosedTests
+                        ? StudentPackage.Contents.FOR_LEARNER
+                        : new StudentPackage.Contents(hasOpenTests, hasStress));
         return manifest.json().equals(expected.manifest().json())
                 && hasExactly(copy.resolve(lab.publicJar().getFileName()), expected.tests())
                 && hasPublishedLibraries(copy.resolve(Lab.LIBRARIES), lab.librariesJar(), expected.closed());

@@ -207,12 +207,9 @@ record ProjectRuns(
         boolean showsPoints = card.max() > 0
                 && (!style.hasMenu() || (!card.isSelection() && exitCode(card, selection) == ExitCode.HOLDS));
         if (showsPoints && card.status() == Scorecard.Status.GRADED) {
-            terminal.out()
-                    .println(
-                            subject.lab().manifest().has(Capability.PUBLIC_POINTS)
-                                    ? "These are the points of the tests that you have. Your course may grade with more tests."
-                                    : "These points are for practice: the real grade uses different random schedules.");
+            terminal.out().println(aboutPoints(card));
         }
+        SpoilerNotice.of(subject.path(), card).ifPresent(terminal.out()::println);
         LabManifest lab = subject.lab().manifest();
         if (exitCode(card, selection) == ExitCode.HOLDS && !card.steps().isEmpty()) {
             AfterPassing next = new AfterPassing(lab, selection.step(lab), style);
@@ -224,6 +221,15 @@ record ProjectRuns(
             }
         }
         terminal.out().flush();
+    }
+
+    private String aboutPoints(Scorecard card) {
+        if (card.isSelection()) {
+            return "These are the points of the selected tests only.";
+        }
+        return subject.lab().manifest().has(Capability.PUBLIC_POINTS)
+                ? "These are the points of the tests that you have. Your course may grade with more tests."
+                : "These points are for practice: the real grade uses different random schedules.";
     }
 
     private static TestChoice choice(OwnTests own, Lab lab, SelectionOptions selection) {

@@ -5,7 +5,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.input.io.Shell;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
-import dev.assay.grader.publish.student.StudentPackage;
+import dev.assay.grader.publish.student.LearnerProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,9 @@ import picocli.CommandLine.Parameters;
         name = "start",
         description = {
             "Create a project for working through a lab on your own.",
-            "The project has the skeleton, the handout, the graded tests and the stress tests. It needs only JDK 25."
+            "The project has the skeleton, the handout, the graded tests and the stress tests. It needs only JDK 25.",
+            "For a built-in lab, it also checks the estimates, and has a page of spoilers with the model design and the"
+                    + " reference solution. To give a lab to a class, use `assay publish students` instead."
         },
         exitCodeList = {
             "0:The project was created.",
@@ -45,12 +47,14 @@ public final class StartCommand extends LabCommand {
         if (isTaken(project)) {
             throw usage("%s exists and is not an empty folder; choose another DIR".formatted(project));
         }
-        new StudentPackage(program, lab, new StudentPackage.Contents(true, true))
-                .bundle()
-                .writeFolder(project);
+        LearnerProject learner = new LearnerProject(program, lab);
+        learner.bundle().writeFolder(project);
         terminal.out().println("Created %s. Read README.md in it, then run:".formatted(project));
         terminal.out().println("  cd " + Shell.ofUser().quote(project));
         terminal.out().println(Shell.ofUser() == Shell.SH ? "  ./assay check --watch" : "  .\\assay.cmd check --watch");
+        learner.spoilerPage()
+                .ifPresent(page -> terminal.out()
+                        .println("The solutions are in %s, so do not give this project to a class.".formatted(page)));
         return ExitCode.HOLDS;
     }
 

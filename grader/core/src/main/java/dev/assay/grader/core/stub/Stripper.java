@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Takes the solution out of a source of the reference: everything from a line {@code // BEGIN SOLUTION} to a line
@@ -57,6 +58,13 @@ public final class Stripper {
         return stripper.kept.stream().allMatch(String::isBlank)
                 ? Optional.empty()
                 : Optional.of(tidy(withoutIdleImports(stripper.kept)));
+    }
+
+    /** The solution in a source of the reference, without the marks and the stubs. */
+    public static String withoutMarks(String text) {
+        return tidy(text.lines()
+                .filter(line -> Stream.of(BEGIN, END, STUB).noneMatch(mark -> mark.matcher(line).matches()))
+                .toList());
     }
 
     private void line(int number, String line) {

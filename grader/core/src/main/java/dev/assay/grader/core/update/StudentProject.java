@@ -68,6 +68,11 @@ public final class StudentProject {
         return Files.isDirectory(folder.resolve(Edition.HOME + "/labs"));
     }
 
+    /** The path of the page with a lab's solutions, which only a project from {@code assay start} has. */
+    public static String spoilerPage(String labId) {
+        return "handouts/%s-spoilers.html".formatted(labId);
+    }
+
     /** The absolute path of the student project that a submission is, or in whose {@code src} it is. */
     public static Optional<Path> around(String submission) {
         Path start = submission.startsWith("git:")

@@ -6,6 +6,7 @@ import dev.assay.grader.input.io.Resources;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.TestApiSources;
+import dev.assay.grader.publish.site.SpoilerPage;
 import dev.assay.grader.publish.student.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,8 @@ import java.util.regex.Pattern;
 /**
  * Assay as a folder to unpack anywhere: {@code bin/} with the launchers, the built program with all labs, and in
  * {@code share/} what publishing needs of the checkout: skeletons, contracts, public tests, handouts and guides. The
- * API reference for lab authors is there too. The hidden tests are in it as classes, so it is for instructors; solutions are not in it.
+ * API reference for lab authors is there too. The hidden tests are in it as classes, and the solutions as
+ * the pages that {@code assay start} copies, so it is not for a course's students.
  */
 public final class InstallableProgram {
     /** Stands in for the checkout when the installed program publishes something. */
@@ -74,6 +76,7 @@ public final class InstallableProgram {
             for (String id : installation.labFolders().ids()) {
                 program.addWhole(installation.labFolders().lab(id));
                 addLab(bundle, installation.checkout(id), id);
+                bundle.add(SHARE + SpoilerPage.storedPath(id), SpoilerPage.of(installation, installation.labFolders().lab(id).manifest()));
                 String digests = "labs/" + id + "/" + SolutionDigests.FILE;
                 if (!bundle.items().containsKey(digests)) {
                     SolutionDigests.find(installation, id).ifPresent(found -> bundle.add(digests, found.json()));

@@ -77,10 +77,10 @@ final class Layout {
         return frame(values);
     }
 
-    /** A page that needs no other file. */
-    String offline(Page page) {
+    /** A page that needs no other file, with a note in HTML below its title. */
+    String offline(Page page, String note) {
         return compiler.compile(Resources.text(Layout.class, "offline.mustache")).execute(Map.of(
-                "title", page.title(), "style", style(), "body", html(page.body()), "contents", contents(page, "h2")));
+                "title", page.title(), "note", note, "style", style(), "body", html(page.body()), "contents", contents(page, "h2")));
     }
 
     private static List<Map<String, List<Entry>>> contents(Page page, String headings) {

@@ -61,23 +61,29 @@ public final class OfflineHandout {
                 .withTitle(lab.title())
                 .page("Lab", map, new ArrayList<>());
         guides.appendTo(page.body(), map);
+        appendix.appendTo(page.body());
+        page.body().select("h2[id^=guide:], h2#_javadoc").forEach(OfflineHandout::collapse);
+        return standalone(
+                page, pictures, "Assay's guides for students are in your project's <code>docs</code> folder.");
+    }
+
+    /** A page as one file that contains its pictures, with a note in HTML below its title. */
+    static String standalone(Page page, Bundle pictures, String note) {
         // Browsers refuse to follow a link to a data URL.
         page.body().select("figure a").unwrap();
         for (Element picture : page.body().select("img")) {
             String path = picture.attr("src");
             picture.attr("src", dataUrl(path, pictures.items().get(path).bytes()));
         }
-        appendix.appendTo(page.body());
-        page.body().select("h2[id^=guide:], h2#_javadoc").forEach(OfflineHandout::collapse);
         // Canvas and Moodle show the file in a frame, in which many sites refuse to open.
         page.body().select("a[href^=http]").attr("target", "_blank");
         // What may scroll sideways must be reachable with the keyboard.
         page.body().select("pre, .wide").attr("tabindex", "0");
-        return new Layout(Optional.empty(), Set.of()).offline(page);
+        return new Layout(Optional.empty(), Set.of()).offline(page, note);
     }
 
     /** Folds an appendix under its heading. Browsers open it for a link whose target is in the folded part. */
-    private static void collapse(Element heading) {
+    static void collapse(Element heading) {
         Element content = new Element("div").id(heading.id()).appendChildren(heading.nextElementSiblings());
         Element details = new Element("details").addClass("appendix");
         heading.replaceWith(details);

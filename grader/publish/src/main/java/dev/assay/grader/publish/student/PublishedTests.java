@@ -35,6 +35,9 @@ final class PublishedTests {
 
     private final SortedMap<String, byte[]> all = new TreeMap<>();
     private final Set<String> kept = new TreeSet<>();
+    /** Those of the kept files whose sources may be published. */
+    private final Set<String> readable;
+
     private final LabManifest manifest;
 
     PublishedTests(Lab lab, StudentPackage.Contents contents) throws IOException {
@@ -45,15 +48,28 @@ final class PublishedTests {
             all.putAll(entries(lab.hiddenJar()));
         }
         List<Test> opened = contents.hasOpenTests() ? openable(assigned, lab.stated()) : List.of();
-        manifest = (contents.hasStress() ? assigned : assigned.withoutStressTests()).opening(opened);
+        LabManifest ofCourse = (contents.hasStress() ? assigned : assigned.withoutStressTests()).opening(opened);
         if (!contents.hasStress()) {
             Set<String> folders = lab.stated().guidance().stress().stream()
                     .map(test -> folder(file(test)))
                     .collect(Collectors.toSet());
             kept.removeIf(name -> folders.contains(folder(name)));
         }
-        manifest.tests().stream().filter(test -> !test.isHidden()).forEach(test -> kept.add(file(test)));
+        keepTestsOf(ofCourse);
+        readable = Set.copyOf(kept);
+        manifest = contents.hasClosedTests() ? ofCourse.opening(graded(ofCourse)) : ofCourse;
+        keepTestsOf(manifest);
+    }
+
+    private void keepTestsOf(LabManifest lab) {
+        lab.tests().stream().filter(test -> !test.isHidden()).forEach(test -> kept.add(file(test)));
         kept.addAll(reachedFrom(kept));
+    }
+
+    private static List<Test> graded(LabManifest lab) {
+        return lab.tests().stream()
+                .filter(test -> test.isHidden() && test.points() > 0)
+                .toList();
     }
 
     /** The lab's manifest with the chosen tests. */
@@ -78,7 +94,7 @@ final class PublishedTests {
     /** Whether the source at this path, such as {@code dev/assay/labs/raft/stress/Search.java}, goes with them. */
     boolean hasSource(String path) {
         String folder = folder(path);
-        return kept.stream()
+        return readable.stream()
                 .filter(name -> name.endsWith(CLASS) && folder(name).equals(folder))
                 .anyMatch(name -> path.endsWith("/package-info.java") || path.equals(folder + sourceName(name)));
     }
@@ -89,8 +105,7 @@ final class PublishedTests {
                 .filter(whole.guidance()::isClosed)
                 .map(PublishedTests::file)
                 .collect(Collectors.toSet());
-        List<Test> openable = lab.tests().stream()
-                .filter(test -> test.isHidden() && test.points() > 0)
+        List<Test> openable = graded(lab).stream()
                 .filter(test -> reachedFrom(Set.of(file(test))).stream().noneMatch(closed::contains))
                 .toList();
         if (openable.isEmpty()) {

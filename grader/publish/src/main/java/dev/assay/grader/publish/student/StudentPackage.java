@@ -96,10 +96,19 @@ public final class StudentPackage {
      * @param hasOpenTests whether the tests with points are in it, except closed ones
      * @param hasStress whether the stress tests are in it
      * @param isForExam whether it becomes an {@link ExamProject}, whose tasks may need any public test
+     * @param hasClosedTests whether a lab with a contract opens its closed tests too, without their sources
      */
-    public record Contents(boolean hasOpenTests, boolean hasStress, boolean isForExam) {
+    public record Contents(boolean hasOpenTests, boolean hasStress, boolean isForExam, boolean hasClosedTests) {
         /** Stress tests, and no tests with points. */
         public static final Contents DEFAULT = new Contents(false, true);
+
+        /** Those of a {@link LearnerProject} for a built-in lab, and never of a course's project. */
+        public static final Contents FOR_LEARNER = new Contents(true, true, false, true);
+
+        /** The contents of a course's project. */
+        public Contents(boolean hasOpenTests, boolean hasStress, boolean isForExam) {
+            this(hasOpenTests, hasStress, isForExam, false);
+        }
 
         /** The contents of an ordinary project. */
         public Contents(boolean hasOpenTests, boolean hasStress) {
