@@ -382,7 +382,7 @@ final class HotelBookingTest {
     @Check(
             id = "P11",
             title = "Every capacity question has an answer",
-            hint = "Only the graded tests check whether the answers are right.",
+            hint = "The tests of part Q check whether the answers are right.",
             hintFor = "estimate")
     void estimates(HotelSolution solution) {
         Estimates estimates = solution.estimates();

@@ -363,7 +363,7 @@ final class PaymentTest {
     @Check(
             id = "P12",
             title = "Every capacity question has an answer",
-            hint = "Only the graded tests check whether the answers are right.",
+            hint = "The tests of part Q check whether the answers are right.",
             hintFor = "estimate")
     void estimates(PaymentSolution solution) {
         Estimates estimates = solution.estimates();
