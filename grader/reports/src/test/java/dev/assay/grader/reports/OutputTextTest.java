@@ -28,6 +28,16 @@ class OutputTextTest {
     }
 
     @Test
+    void theStartIsKeptToo() {
+        assertEquals(
+                List.of("a", "... (2 earlier lines cut)", "d", "e"),
+                OutputText.last(new TestOutput("a\nb\nc\nd\ne", 0), 3, 100));
+        assertEquals(
+                List.of("syntax error", "... (987 earlier characters cut)", "at Main"),
+                OutputText.all(new TestOutput("at Main\n", 1_000, "syntax error\n")));
+    }
+
+    @Test
     void aLongLineKeepsItsEnd() {
         assertEquals(List.of("...fgh"), OutputText.last(new TestOutput("abcdefgh", 0), 10, 3));
     }

@@ -268,8 +268,8 @@ public final class ProjectImport {
     }
 
     private void checkScope(Found found, ProjectFiles project, LabManifest start) throws IOException {
-        if (start.tests().isEmpty() && !description.is(Field.SKIP_FAILING)) {
-            OutOfScope.check(found.sources(), project);
+        if (start.tests().isEmpty()) {
+            OutOfScope.check(found.sources(), project, description.is(Field.SKIP_FAILING));
         }
     }
 

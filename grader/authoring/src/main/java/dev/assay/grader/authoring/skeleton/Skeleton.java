@@ -280,10 +280,11 @@ public final class Skeleton {
         return differences;
     }
 
-    /** A newer library or Maven plugin in Assay does not make a pack's skeleton out of date. */
+    /** A newer library, Maven plugin or JVM option in Assay does not make a pack's skeleton out of date. */
     private String compared(String path, String text) {
         return path.equals("pom.xml") && !isInAssaysCheckout()
                 ? text.replaceAll("<version>\\d+\\.[\\w.-]+</version>", "<version/>")
+                        .replaceAll("(?s)(\\s*<!--[^>]*-->)*\\s*<argLine>.*?</argLine>", "")
                 : text;
     }
 

@@ -24,6 +24,7 @@ final class JavacMessages {
     private static final int MOST_MESSAGE_CHARS = 1_000;
     private static final Pattern UNKNOWN = Pattern.compile("symbol: +(?:class|variable) (\\w+)");
     private static final Pattern NO_PACKAGE = Pattern.compile("package (\\S+) does not exist");
+    private static final Pattern OPTION_ADVICE = Pattern.compile("\\s*\\(use -[^()]* to enable [^()]*\\)");
     private static final List<String> LIKELY_PACKAGES = List.of(
             "java.util", "java.util.function", "java.util.stream", "java.time", "java.math", "java.io",
             "java.nio.charset", "java.util.concurrent", "java.util.concurrent.atomic", "dev.assay.kit",
@@ -105,6 +106,8 @@ final class JavacMessages {
         boolean isLombokMissing = said.stream()
                 .anyMatch(one -> isError(one) && one.getMessage(Locale.ENGLISH).startsWith("package lombok"));
         return said.stream()
+                // Notes have no place in the source, and only ask for compiler options, which students cannot set.
+                .filter(one -> one.getKind() != javax.tools.Diagnostic.Kind.NOTE)
                 // Without Lombok nothing is there that it makes.
                 .filter(one -> !isLombokMissing || one.getCode().equals("compiler.err.doesnt.exist"))
                 .map(one -> isError(one) ? with(plain(one), hint(plain(one), isClass)) : plain(one))
@@ -155,7 +158,7 @@ final class JavacMessages {
     }
 
     private Diagnostic plain(javax.tools.Diagnostic<? extends JavaFileObject> one) {
-        String message = one.getMessage(Locale.ENGLISH);
+        String message = OPTION_ADVICE.matcher(one.getMessage(Locale.ENGLISH)).replaceAll("");
         for (String jar : order.classPath()) {
             // Where the grader lies on this machine is nobody's business, and would differ on the next machine.
             message = message.replace(jar, jar.substring(jar.replace('\\', '/').lastIndexOf('/') + 1));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Imports of test libraries or of Lombok that an IDE has left in main code. They compile there, but not in a lab. */
+/** Imports of test libraries or of Lombok that an IDE has left in main code, and delombok's marks. They compile there, but not in a lab. */
 final class StrayImports {
     private static final Pattern IMPORT = Pattern.compile("import\\s+(?:static\\s+)?([\\w.*]+)\\s*;");
 
@@ -23,7 +23,9 @@ final class StrayImports {
         for (Diagnostic one : diagnostics) {
             if (one.file().equals(file.path()) && one.line() > 0 && one.line() <= lines.size()) {
                 String line = lines.get(one.line() - 1);
-                if (line.strip().startsWith("import")) {
+                if (line.strip().equals("@lombok.Generated")) {
+                    lines.set(one.line() - 1, "");
+                } else if (line.strip().startsWith("import")) {
                     lines.set(
                             one.line() - 1,
                             IMPORT.matcher(line)

@@ -247,7 +247,10 @@ final class ExaminationTranscript {
     }
 
     private static TestOutput legible(TestOutput output) {
-        return new TestOutput(PrintableText.lines(output.text().replace("\r\n", "\n"), TestOutput.MAX_CHARS), output.cutChars());
+        return new TestOutput(
+                PrintableText.lines(output.text().replace("\r\n", "\n"), TestOutput.MAX_CHARS),
+                output.cutChars(),
+                PrintableText.lines(output.beginning().replace("\r\n", "\n"), TestOutput.MAX_CHARS));
     }
 
     /** Ends the running test, and with it the process. Between two tests the place belongs to the next one. */

@@ -186,7 +186,7 @@ public final class FrameCodec {
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
-        sink.text(output.text(), TestOutput.MAX_CHARS).number(output.cutChars());
+        sink.text(output.text(), TestOutput.MAX_CHARS).number(output.cutChars()).text(output.beginning(), TestOutput.MAX_CHARS);
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -353,7 +353,7 @@ public final class FrameCodec {
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {
-        return new TestOutput(source.text(TestOutput.MAX_CHARS), Math.max(0, source.number()));
+        return new TestOutput(source.text(TestOutput.MAX_CHARS), Math.max(0, source.number()), source.text(TestOutput.MAX_CHARS));
     }
 
     private static Measurement measurement(FrameReader source) throws MalformedFrame {

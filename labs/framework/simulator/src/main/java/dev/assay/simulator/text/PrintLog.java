@@ -1,6 +1,7 @@
 package dev.assay.simulator.text;
 
 import dev.assay.simulator.fuel.PrintTally;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
@@ -11,10 +12,13 @@ public final class PrintLog {
     /** How much of a run's output is kept, in UTF-16 code units. */
     public static final int MAX_CHARS = 8_000;
 
+    /** How much of the start of longer output is kept besides, in UTF-16 code units. */
+    public static final int MAX_START_CHARS = 2_000;
+
     /** A listener for runs that are not recorded. */
     public static final Consumer<String> NO_LISTENER = _ -> {};
 
-    private static final TextTail TAIL = new TextTail(MAX_CHARS);
+    private static final TextTail TAIL = new TextTail(MAX_CHARS, MAX_START_CHARS);
 
     /** What the test printed before its first run; null until that run begins. */
     private static TextTail.Snapshot setUp;
@@ -89,7 +93,15 @@ public final class PrintLog {
         listener.accept(text);
     }
 
-    /** The end of the current run's output. */
+    /** Adds printed UTF-8. Of a long piece, only the start and the end are decoded. */
+    public static synchronized void print(byte[] bytes, int offset, int length) {
+        int beforeEnd = Math.max(0, length - 4 * MAX_CHARS);
+        int ofStart = Math.min(beforeEnd, MAX_START_CHARS);
+        print(0, new String(bytes, offset, ofStart, StandardCharsets.UTF_8));
+        print(beforeEnd - ofStart, new String(bytes, offset + beforeEnd, length - beforeEnd, StandardCharsets.UTF_8));
+    }
+
+    /** The start and the end of the current run's output. */
     public static synchronized TextTail.Snapshot current() {
         return TAIL.snapshot();
     }

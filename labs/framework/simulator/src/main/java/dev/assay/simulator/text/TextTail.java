@@ -1,13 +1,21 @@
 package dev.assay.simulator.text;
 
-/** Keeps the end of a growing text and counts the rest. The cost of an append is bounded, however long the text is. */
+/** Keeps the start and the end of a growing text and counts the rest. The cost of an append is bounded, however long the text is. */
 public final class TextTail {
     private final int maxChars;
     private final StringBuilder kept = new StringBuilder();
+    private final int maxStartChars;
+    private final StringBuilder start = new StringBuilder();
     private long cutChars;
 
     /** Creates an empty tail that keeps at most this many UTF-16 code units. */
     public TextTail(int maxChars) {
+        this(maxChars, 0);
+    }
+
+    /** The same, but it also keeps up to {@code maxStartChars} of the text's start. */
+    public TextTail(int maxChars, int maxStartChars) {
+        this.maxStartChars = maxStartChars;
         this.maxChars = maxChars;
     }
 
@@ -15,10 +23,16 @@ public final class TextTail {
      * The end of a text.
      *
      * @param cutChars how many characters came before it
+     * @param beginning the first of those characters
      */
-    public record Snapshot(String text, long cutChars) {
+    public record Snapshot(String text, long cutChars, String beginning) {
         /** The empty text. */
         public static final Snapshot EMPTY = new Snapshot("", 0);
+
+        /** The end of a text whose start was not kept. */
+        public Snapshot(String text, long cutChars) {
+            this(text, cutChars, "");
+        }
 
         /** The last lines that fit both limits. A line is split only if nothing but blank lines would remain otherwise. */
         public Snapshot last(int maxLines, int maxChars) {
@@ -32,12 +46,16 @@ public final class TextTail {
                 }
                 start = lineStart;
             }
-            return new Snapshot(text.substring(start), cutChars + start);
+            return new Snapshot(text.substring(start), cutChars + start, beginning);
         }
     }
 
     /** Appends a text. */
     public void append(String text) {
+        boolean continuesStart = start.length() == cutChars + kept.length();
+        if (continuesStart) {
+            start.append(text, 0, Math.min(text.length(), maxStartChars - start.length()));
+        }
         // The extra character tells whether the first line that fits is complete.
         int needed = maxChars + 1;
         if (text.length() > needed) {
@@ -61,10 +79,14 @@ public final class TextTail {
         kept.setLength(0);
         kept.append(earlier.text());
         cutChars = earlier.cutChars();
+        start.setLength(0);
+        start.append(cutChars == 0 ? earlier.text() : earlier.beginning());
+        start.setLength(Math.min(start.length(), maxStartChars));
     }
 
-    /** The end of the text so far. */
+    /** The text so far, without its middle if it is too long. */
     public Snapshot snapshot() {
-        return new Snapshot(kept.toString(), cutChars).last(Integer.MAX_VALUE, maxChars);
+        Snapshot end = new Snapshot(kept.toString(), cutChars).last(Integer.MAX_VALUE, maxChars);
+        return new Snapshot(end.text(), end.cutChars(), start.substring(0, (int) Math.min(start.length(), end.cutChars())));
     }
 }

@@ -9,6 +9,7 @@ import dev.assay.simulator.Trial;
 import dev.assay.simulator.service.SimulatedCounters;
 import dev.assay.simulator.service.World;
 import dev.assay.simulator.text.TextTail.Snapshot;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,20 @@ class PrintLogTest {
     @Test
     void oneEndlessLineKeepsItsEnd() {
         print("x".repeat(100_000) + "end");
-        assertEquals(new Snapshot("x".repeat(PrintLog.MAX_CHARS - 3) + "end", 92_003), PrintLog.current());
+        assertEquals(
+                new Snapshot("x".repeat(PrintLog.MAX_CHARS - 3) + "end", 92_003, "x".repeat(PrintLog.MAX_START_CHARS)),
+                PrintLog.current());
+    }
+
+    @Test
+    void longOutputKeepsItsStart() {
+        print("syntax ");
+        byte[] rest = ("error\n" + "at Frame\n".repeat(10_000)).getBytes(StandardCharsets.UTF_8);
+        PrintLog.print(rest, 0, rest.length);
+
+        Snapshot kept = PrintLog.current();
+        assertTrue(kept.beginning().startsWith("syntax error\nat Frame\n"), kept.beginning());
+        assertEquals(7 + rest.length, kept.cutChars() + kept.text().length());
     }
 
     @Test

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class SourceRoles {
     /** The comment that a parser generator puts near the start of a file. */
     private static final Pattern GENERATED =
-            Pattern.compile("(?is)\\A.{0,300}(//|/\\*) (The following code was )?generated (by|from)\\b");
+            Pattern.compile("(?is)\\A.{0,300}(//|/\\*) (The following code was )?generated (by|from)\\b(?! delombok)");
 
     private final ProjectDescription description;
     private final ProjectFiles project;

@@ -4,17 +4,19 @@ import dev.assay.grader.input.io.JavaLexer;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Removes the imports of Lombok that a source does not use. Such a source needs neither Lombok nor its processor. */
+/** Removes delombok's marks, and the imports of Lombok that a source does not use. Neither needs Lombok. */
 final class LombokImports {
     private static final Pattern IMPORT =
             Pattern.compile("(?m)^\\h*import\\h+(?:static\\h+)?lombok(?:\\.\\w+)*\\.(\\w+|\\*)\\h*;");
     private static final Pattern ANNOTATION = Pattern.compile(
-            "@\\s*(?!(?:Override|Deprecated|SuppressWarnings|SafeVarargs|FunctionalInterface|interface)\\b)(\\w+)");
+            "@\\s*(?!(?:Override|Deprecated|SuppressWarnings|SafeVarargs|FunctionalInterface|interface)\\b|\\p{Ll}\\w*\\s*\\.)(\\w+)");
+    private static final Pattern MARK = Pattern.compile("(?m)^\\h*@lombok\\.Generated\\h*$");
 
     private LombokImports() {}
 
-    /** The source with the same line numbers. It is unchanged unless all such imports are unused. */
-    static String withoutUnused(String source) {
+    /** The source with the same line numbers. Its imports stay unless all of them are unused. */
+    static String withoutUnused(String marked) {
+        String source = MARK.matcher(marked).replaceAll("");
         List<String> names =
                 IMPORT.matcher(source).results().map(found -> found.group(1)).toList();
         if (names.isEmpty()) {

@@ -23,16 +23,46 @@ import java.util.stream.Stream;
 public final class OutOfScope {
     private OutOfScope() {}
 
-    /** Throws {@link InvalidLab} if the tests, or the code that they use, need Spring or generated code. */
-    public static void check(JUnitSources lab, ProjectFiles project) throws IOException {
-        List<JavaFile> needed = new ArrayList<>(JavaFile.of(lab.publicTests().sources()));
-        needed.addAll(JavaFile.of(lab.hiddenTests().sources()));
+    /**
+     * Throws {@link InvalidLab} if the tests, or the code that they use, need Spring or generated code.
+     *
+     * @param skipsFailing whether it suffices that some tests need neither
+     */
+    public static void check(JUnitSources lab, ProjectFiles project, boolean skipsFailing) throws IOException {
+        List<JavaFile> tests = new ArrayList<>(JavaFile.of(lab.publicTests().sources()));
+        tests.addAll(JavaFile.of(lab.hiddenTests().sources()));
         List<JavaFile> solution = JavaFile.of(lab.reference());
+        List<String> problems = problems(tests, solution, lab, project);
+        if (problems.isEmpty()) {
+            return;
+        }
+        List<JavaFile> unaffected = new ArrayList<>();
+        for (JavaFile test : tests) {
+            List<JavaFile> withHelpers = new ArrayList<>(JavaFile.usedBy(List.of(test), tests));
+            withHelpers.add(test);
+            if (test.declaresTests() && problems(withHelpers, solution, lab, project).isEmpty()) {
+                unaffected.add(test);
+            }
+        }
+        if (unaffected.isEmpty()) {
+            throw new InvalidLab(problems);
+        }
+        if (!skipsFailing) {
+            problems.add(
+                    "These tests do not need this: %s\nSelect them with --tests, or add --runtime standard --skip-failing."
+                            .formatted(Notes.places(unaffected)));
+            throw new InvalidLab(problems);
+        }
+    }
+
+    private static List<String> problems(
+            List<JavaFile> tests, List<JavaFile> solution, JUnitSources lab, ProjectFiles project) throws IOException {
+        List<JavaFile> needed = new ArrayList<>(tests);
         needed.addAll(configured(solution, project));
         needed.addAll(JavaFile.usedBy(needed, JavaFile.without(solution, needed)));
         List<String> problems = new ArrayList<>();
         List<JavaFile> spring = needed.stream()
-                .filter(file -> file.names("org.springframework.boot.test"))
+                .filter(OutOfScope::startsSpring)
                 .toList();
         if (!spring.isEmpty()) {
             problems.add("Assay does not support tests that start a Spring application: " + Notes.places(spring));
@@ -47,11 +77,13 @@ public final class OutOfScope {
             problems.add(KnownLimits.ofProcessor(annotated));
         }
         problems.addAll(ungeneratedGrammars(needed, lab.libraries(), project));
-        if (!problems.isEmpty()) {
-            problems.add(
-                    "If some tests do not need this, select them with --tests, or add --runtime standard --skip-failing.");
-            throw new InvalidLab(problems);
-        }
+        return problems;
+    }
+
+    private static boolean startsSpring(JavaFile file) {
+        return file.names("org.springframework.boot.test")
+                || (file.names("org.springframework.boot")
+                        && (file.names("SpringApplication") || file.names("SpringApplicationBuilder")));
     }
 
     /** The files whose classes a properties or services file names, from which a course's library may load them. */

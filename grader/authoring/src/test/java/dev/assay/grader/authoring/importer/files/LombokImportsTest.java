@@ -2,6 +2,7 @@ package dev.assay.grader.authoring.importer.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,6 +14,14 @@ class LombokImportsTest {
                 "\nimport org.junit.Test;\n/* @Data */ class A { @Test @Override String f() { return \"Data\"; } }";
 
         assertEquals(rest, LombokImports.withoutUnused("import " + name + ";" + rest));
+    }
+
+    @Test
+    void theOutputOfDelombokNeedsNoLombok() {
+        assertEquals(
+                "\nclass A {\n@java.lang.Override\n\nint f() {} }",
+                LombokImports.withoutUnused(
+                        "import lombok.*;\nclass A {\n@java.lang.Override\n  @lombok.Generated\nint f() {} }"));
     }
 
     @ParameterizedTest

@@ -81,6 +81,21 @@ class SourceReviewTest {
     }
 
     @Test
+    void springBootIsRefusedWithoutOptionsThatCannotHelp() {
+        String application = "import org.springframework.boot.*; class Calc { void main() { SpringApplication.run(); } }";
+        JUnitSources lab = lab(application, "@Test void starts() { new Calc().main(); }");
+
+        assertEquals(
+                "Assay does not support tests that start a Spring application: Calc.java",
+                assertThrows(InvalidLab.class, () -> check(lab)).getMessage());
+
+        Source other = new Source("SumTest.java", "SumTest.java", "class SumTest { @Test void adds() {} }");
+        assertRefused(
+                "do not need this: SumTest.java",
+                lab.with(lab.publicTests(), new JUnitSources.Tests(List.of(other), new TreeMap<>())));
+    }
+
+    @Test
     void aGrammarIsRefusedOnlyWithoutItsGeneratedSources() throws IOException {
         Files.writeString(project.resolve("Expr.g4"), "// Sums.\ngrammar Expr;");
         Files.writeString(project.resolve("stages.properties"), "parser=Calc");
@@ -94,7 +109,7 @@ class SourceReviewTest {
     }
 
     private void check(JUnitSources lab) throws IOException {
-        OutOfScope.check(lab, new ProjectFiles(new ProjectDescription(project, project, List.of())));
+        OutOfScope.check(lab, new ProjectFiles(new ProjectDescription(project, project, List.of())), false);
     }
 
     private static JUnitSources lab(String solution, String testMembers) {

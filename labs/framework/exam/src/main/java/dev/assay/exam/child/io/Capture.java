@@ -68,8 +68,7 @@ public final class Capture extends PrintStream {
         keep(new String(bytes, offset, decoded, StandardCharsets.UTF_8));
         droppedChars += length - decoded;
         if (isLogged) {
-            int skipped = Math.max(0, length - 4 * PrintLog.MAX_CHARS);
-            PrintLog.print(skipped, new String(bytes, offset + skipped, length - skipped, StandardCharsets.UTF_8));
+            PrintLog.print(bytes, offset, length);
         }
     }
 

@@ -82,10 +82,14 @@ public record StandardDescriptors(FileDescriptor in, FileDescriptor out, FileDes
             long length = written == null ? 0 : written.length();
             if (length > sizeBytes) {
                 byte[] tail = new byte[(int) Math.min(length, TAIL_BYTES)];
+                byte[] start = new byte[(int) Math.min(length - tail.length, PrintLog.MAX_START_CHARS)];
+                written.seek(0);
+                written.readFully(start);
                 written.seek(length - tail.length);
                 written.readFully(tail);
                 written.setLength(0);
-                int skipped = Math.clamp(length - tail.length, 0, Integer.MAX_VALUE);
+                int skipped = Math.clamp(length - tail.length - start.length, 0, Integer.MAX_VALUE);
+                PrintLog.print(0, new String(start, StandardCharsets.UTF_8));
                 PrintLog.print(skipped, new String(tail, StandardCharsets.UTF_8));
             }
         } catch (IOException e) {

@@ -24,7 +24,7 @@ public final class TestOutputs {
     }
 
     public static TestOutput of(TextTail.Snapshot printed) {
-        return new TestOutput(printed.text(), printed.cutChars());
+        return new TestOutput(printed.text(), printed.cutChars(), printed.beginning());
     }
 
     /** The result without its output if the test has passed and the order does not ask for that. */
