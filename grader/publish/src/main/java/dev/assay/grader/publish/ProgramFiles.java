@@ -4,6 +4,7 @@ import dev.assay.grader.authoring.importer.review.UndeclaredTests;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.JarHashes;
 import dev.assay.grader.input.io.Sha256;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
@@ -12,6 +13,7 @@ import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -59,10 +61,23 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         addJars(installation, named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream()).toList()));
     }
 
+    /** The same for a package that grades only these labs. */
+    public void addJarsFor(Installation installation, List<Lab> labs) throws IOException {
+        addJars(named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream()).toList()), box(installation, labs));
+    }
+
+    /** The child's jars, without JUnit 5 if each of the labs has its own JUnit. */
+    private static List<Path> box(Installation installation, List<Lab> labs) {
+        return installation.childJars().stream()
+                .filter(jar -> !LabTools.isReplaceable(jar) || labs.stream().anyMatch(lab -> LabTools.junitOf(lab).isEmpty()))
+                .toList();
+    }
+
     /** The same for a student's project. ArchUnit checks design rules, which only a lab with a contract can have. */
     public void addJars(Installation installation, Lab lab) throws IOException {
-        addJars(installation, named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream())
-                .filter(name -> lab.manifest().has(Capability.CONTRACT) || !name.equals("archunit")).toList()));
+        addJars(named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream())
+                        .filter(name -> lab.manifest().has(Capability.CONTRACT) || !name.equals("archunit")).toList()),
+                box(installation, List.of(lab)));
     }
 
     /** The same for a place that only ever has folders and zips, and takes no large program. */
@@ -72,7 +87,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         Predicate<Path> isNeeded =
                 jar -> lab.manifest().has(Capability.CONTRACT) || !jar.getFileName().toString().matches(unused);
         addJars(named(installation, GRADES).stream().filter(isNeeded).toList(),
-                installation.childJars().stream().filter(isNeeded).toList());
+                box(installation, List.of(lab)).stream().filter(isNeeded).toList());
     }
 
     /** Adds the test libraries, JaCoCo and ASM, if these labs need them. Call it before the jars are added, for the notices. */
@@ -163,6 +178,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     public void addWhole(Lab lab) {
         bundle.addAll(folder(lab), lab.folder());
         addCheckstyleNotice(lab);
+        addToolNotices(lab);
     }
 
     /**
@@ -199,6 +215,26 @@ public record ProgramFiles(Bundle bundle, String prefix) {
             }
         }
         addCheckstyleNotice(lab);
+        for (Path file : LabTools.files(LabTools.of(lab)).values()) {
+            bundle.add(folder(lab) + LabTools.FOLDER + "/" + file.getFileName(), Files.readAllBytes(file));
+        }
+        addToolNotices(lab);
+    }
+
+    private void addToolNotices(Lab lab) {
+        String path = folder(lab) + LabTools.FOLDER + "/THIRD-PARTY.txt";
+        Bundle tools = new Bundle();
+        try {
+            for (Path jar : LabTools.of(lab)) {
+                tools.add(jar.getFileName().toString(), Files.readAllBytes(jar));
+            }
+            if (!tools.items().isEmpty() && !bundle.items().containsKey(path)) {
+                ThirdPartyNotices.addTo(tools, path);
+                bundle.add(path, tools.items().get(path).bytes());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the tools of %s cannot be read; rebuild the lab".formatted(lab.folder()), e);
+        }
     }
 
     private void addCheckstyleNotice(Lab lab) {

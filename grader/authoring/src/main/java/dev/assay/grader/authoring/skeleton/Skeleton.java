@@ -4,6 +4,7 @@ import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.PackFiles;
 import dev.assay.grader.core.pack.SkeletonCopy;
 import dev.assay.grader.core.stub.Stripper;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
@@ -198,6 +199,10 @@ public final class Skeleton {
         if (TestLibraries.needsJqwik(lab)) {
             bundled.addAll(installation.childJars());
         }
+        List<Path> junit = LabTools.junitOf(lab);
+        if (bundled.stream().anyMatch(jar -> jar.getFileName().toString().startsWith("junit-4"))) {
+            bundled.addAll(junit);
+        }
         int release = lab.manifest().setup().release();
         String dependencies = TestDependencies.xml(bundled, courseLibraries, folder, home);
         if (lab.manifest().has(Capability.SIMULATED_THREADS) && !home.equals(PACK_HOME)) {
@@ -206,6 +211,9 @@ public final class Skeleton {
         String pom = filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
                 .replace(end, dependencies + end)
                 .replace("release>25<", "release>%d<".formatted(release == 0 ? JUnitSetup.MAX_RELEASE : release));
+        if (!junit.isEmpty()) {
+            pom = TestDependencies.withJUnit(pom, junit.getFirst());
+        }
         return TestDependencies.withSettings(pom, lab.manifest().setup().project());
     }
 

@@ -85,6 +85,15 @@ final class TestDependencies {
                 .collect(Collectors.joining());
     }
 
+    /** A project's pom with the version of JUnit that this jar has. */
+    static String withJUnit(String pom, Path jar) {
+        return pom.replaceFirst("(junit-bom</artifactId>\\s*<version>)[^<]*", "$1" + version(jar));
+    }
+
+    private static String version(Path jar) {
+        return stem(jar).split("-(?=\\d)", 2)[1];
+    }
+
     /** A project's pom with the lab's system properties, and with test libraries for all code if the lab allows that. */
     static String withSettings(String pom, ProjectSettings settings) {
         StringBuilder properties = new StringBuilder();

@@ -13,6 +13,7 @@ import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SourceOutline;
 import dev.assay.grader.input.junit.ClassReferences;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
@@ -73,11 +74,21 @@ public final class JUnitLinker {
      * @throws UncheckedIOException if the installation cannot be read
      */
     public JUnitLinker(Lab lab, TestJar open, TestJar hidden, Installation installation, Compiler compiler) {
+        this(lab, open, hidden, LabTools.of(lab), installation, compiler);
+    }
+
+    /** The same with these tools in place of the lab's. */
+    public JUnitLinker(
+            Lab lab, TestJar open, TestJar hidden, List<Path> tools, Installation installation, Compiler compiler) {
         List<Path> own = Stream.of(lab.librariesJar()).filter(Files::exists).toList();
         this.setup = lab.manifest().setup();
         this.tests = open.with(hidden);
         this.publicResources = open.resources().keySet();
-        this.libraries = new TestLibraries(installation, setup.has(Capability.UNMODIFIED_LIBRARIES) ? own : List.of());
+        this.libraries = new TestLibraries(
+                installation,
+                setup.has(Capability.UNMODIFIED_LIBRARIES)
+                        ? Stream.concat(tools.stream(), own.stream()).toList()
+                        : tools);
         this.classPath = Stream.concat(libraries.classPath().stream(), own.stream())
                 .distinct()
                 .toList();

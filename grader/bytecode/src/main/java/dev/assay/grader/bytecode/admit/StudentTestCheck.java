@@ -6,6 +6,7 @@ import dev.assay.grader.bytecode.compile.WorkLimit;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SubmittedSources;
 import dev.assay.grader.input.junit.ClassReferences;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
@@ -54,12 +55,14 @@ public final class StudentTestCheck {
         this.replacements = Replacements.of(linker.runtime());
         this.libraries = VisibleClasses.forTests(linker.course()::anyClassFile);
         // Only what every package of the lab has, so that the tests compile in all of them or in none.
-        Stream<Path> junit5 = new TestLibraries(installation)
+        List<Path> tools = LabTools.of(lab);
+        Stream<Path> junit5 = new TestLibraries(installation, tools)
                 .classPath().stream()
                         .filter(jar -> installation.childJars().contains(jar)
                                 && !jar.getFileName().toString().startsWith("jqwik"));
         this.classPath = Stream.of(
                         junit5,
+                        tools.stream(),
                         TestLibraries.withThoseForStudentTests(lab, installation).stream(),
                         Stream.of(lab.librariesJar()).filter(Files::exists))
                 .flatMap(jars -> jars)

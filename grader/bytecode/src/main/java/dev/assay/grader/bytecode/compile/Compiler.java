@@ -7,6 +7,7 @@ import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SubmittedSources;
 import dev.assay.grader.input.io.ChildEnvironment;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Installation;
@@ -142,9 +143,12 @@ public final class Compiler implements AutoCloseable {
             TestJar contract = TestJar.read(lab.contractJar());
             List<String> needed =
                     new String(contract.resources().getOrDefault(TestJar.NEEDED, new byte[0]), StandardCharsets.UTF_8).lines().toList();
-            List<Path> jars = Stream.of(lab.librariesJar()).filter(Files::exists).toList();
+            List<Path> jars =
+                    Stream.concat(Stream.of(lab.librariesJar()).filter(Files::exists), LabTools.of(lab).stream()).toList();
             return new Contract(
-                    settings.setup().project().usesTestLibraries() ? new TestLibraries(installation, jars).classPath() : jars,
+                    settings.setup().project().usesTestLibraries()
+                            ? new TestLibraries(installation, jars).classPath()
+                            : jars.stream().filter(jar -> !LabTools.isJUnit(jar)).toList(),
                     "", "", "",
                     needed.isEmpty() ? settings.classes() : needed, contract.sourceFiles(), settings.setup());
         }

@@ -2,6 +2,7 @@ package dev.assay.grader.core.pack;
 
 import dev.assay.grader.input.junit.ClassReferences;
 import dev.assay.grader.input.junit.CourseJar;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.InvalidLab;
@@ -33,9 +34,9 @@ final class CourseLibraries implements AutoCloseable {
 
     private final Map<Path, CourseJar> jars = new LinkedHashMap<>();
 
-    /** Opens the files. Throws {@link InvalidLab} if one is not a jar. */
+    /** Opens the files, except tools. Throws {@link InvalidLab} if one is not a jar. */
     CourseLibraries(List<Path> files) throws IOException {
-        for (Path file : files) {
+        for (Path file : files.stream().filter(one -> !LabTools.isTool(one)).toList()) {
             try {
                 jars.put(file, new CourseJar(file));
             } catch (InvalidLab e) {

@@ -10,6 +10,7 @@ import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.io.JavaLexer;
 import dev.assay.grader.input.junit.ClassReferences;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
@@ -23,6 +24,7 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.FieldTransform;
 import java.lang.classfile.attribute.ConstantValueAttribute;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,7 +45,7 @@ import java.util.stream.Stream;
 /**
  * The jars of a JUnit lab. Its tests are compiled once, against the reference solution.
  *
- * @param usedLibraries those of the course's libraries that the lab needs
+ * @param usedLibraries those of the course's libraries that the lab needs, and its tools
  * @param libraries the entries of the jar of libraries that everyone gets whole; empty if there are none
  * @param reference the classes of the reference solution, by binary name
  */
@@ -84,9 +87,8 @@ public record JUnitBuild(
         }
         int sizeFactor =
                 SizeFactor.of(sources.reference().stream().map(Source::text).toList(), reference.values());
-        TestLibraries bundled = new TestLibraries(installation);
-        List<Path> classPath = Stream.concat(bundled.classPath().stream(), sources.libraries().stream())
-                .toList();
+        TestLibraries bundled = new TestLibraries(installation, sources.tools());
+        List<Path> classPath = new TestLibraries(installation, sources.libraries()).classPath();
         try (CourseLibraries libraries = new CourseLibraries(sources.libraries())) {
             Compilation compilation = new Compilation(compiler, classPath, reference, release);
             TestJar open = compilation.jar(sources.publicTests(), Map.of());
@@ -129,6 +131,9 @@ public record JUnitBuild(
             if (sizeFactor > 1) {
                 facts.put(TestJar.SIZE_FACTOR, String.valueOf(sizeFactor).getBytes(StandardCharsets.UTF_8));
             }
+            if (whole.addAll(sources.tools())) {
+                facts.put(LabTools.LIST, LabTools.list(sources.tools()).getBytes(StandardCharsets.UTF_8));
+            }
             TestJar contract = new TestJar(new TreeMap<>(), byPath(sources.given()), facts);
             return new JUnitBuild(contract, open, hidden, List.copyOf(whole), merged, reference);
         }
@@ -148,7 +153,7 @@ public record JUnitBuild(
                 : "";
     }
 
-    /** Writes the jars into the folder of a built lab, and returns their names. */
+    /** Writes the jars and the tools into the folder of a built lab, and returns their paths in it. */
     public Set<String> write(Path folder, JUnitSetup setup) throws IOException {
         SortedMap<String, byte[]> hidden = hiddenTests.entries();
         if (setup.allowsAll()) {
@@ -162,7 +167,13 @@ public record JUnitBuild(
         for (var jar : jars.entrySet()) {
             PackFiles.write(folder.resolve(jar.getKey()), PackFiles.jar(jar.getValue()));
         }
-        return jars.keySet();
+        Set<String> written = new TreeSet<>(jars.keySet());
+        for (var tool : LabTools.files(usedLibraries).entrySet()) {
+            String path = LabTools.FOLDER + "/" + tool.getKey();
+            PackFiles.write(folder.resolve(path), Files.readAllBytes(tool.getValue()));
+            written.add(path);
+        }
+        return written;
     }
 
     /** The jars that the solution uses or may use. The standard runtime adds published libraries, but none that only hidden tests use. */

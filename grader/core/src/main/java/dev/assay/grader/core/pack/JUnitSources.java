@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.core.stub.Stripper;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SourceOutline;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
@@ -114,7 +115,14 @@ public record JUnitSources(
 
     /** The jars that the solution is compiled against. */
     public List<Path> solutionClassPath(Installation installation) {
-        return setup.project().usesTestLibraries() ? new TestLibraries(installation, libraries).classPath() : libraries;
+        return setup.project().usesTestLibraries()
+                ? new TestLibraries(installation, libraries).classPath()
+                : libraries.stream().filter(jar -> !LabTools.isJUnit(jar)).toList();
+    }
+
+    /** Those of the libraries that are {@link LabTools}. */
+    public List<Path> tools() {
+        return libraries.stream().filter(LabTools::isTool).toList();
     }
 
     /** Whether Maven has resolved this jar. */
@@ -124,7 +132,8 @@ public record JUnitSources(
 
     /** A jar's path within {@link #LIBRARIES}. */
     public static String libraryPath(Path jar) {
-        return (isDependency(jar) ? DEPENDENCIES + "/" : "") + jar.getFileName();
+        boolean hasFolder = isDependency(jar) || LabTools.isTool(jar);
+        return (hasFolder ? jar.toAbsolutePath().getParent().getFileName() + "/" : "") + jar.getFileName();
     }
 
     /**
@@ -198,6 +207,9 @@ public record JUnitSources(
         });
         for (Path jar : libraries) {
             files.put(lab.resolve(LIBRARIES).resolve(libraryPath(jar)), Files.readAllBytes(jar));
+        }
+        for (Path file : LabTools.files(libraries).values()) {
+            files.put(lab.resolve(LIBRARIES).resolve(libraryPath(file)), Files.readAllBytes(file));
         }
         return files;
     }

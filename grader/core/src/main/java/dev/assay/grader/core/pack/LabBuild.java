@@ -5,6 +5,7 @@ import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.core.studenttests.SolutionVersions;
 import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.intake.SourceFile;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.CodeRule;
@@ -309,7 +310,7 @@ final class LabBuild {
     }
 
     private static boolean isJar(String name) {
-        return name.endsWith(".jar");
+        return name.endsWith(".jar") || name.startsWith(LabTools.FOLDER + "/");
     }
 
     private static List<Path> with(List<Path> classPath, Path jar) {

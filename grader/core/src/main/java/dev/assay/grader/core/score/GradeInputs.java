@@ -2,6 +2,7 @@ package dev.assay.grader.core.score;
 
 import dev.assay.grader.input.io.JarDigest;
 import dev.assay.grader.input.io.Sha256;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.Overrides;
@@ -94,7 +95,8 @@ public record GradeInputs(
      */
     public static String graderVersion(Installation installation) {
         SortedMap<String, Path> jars = new TreeMap<>();
-        installation.childJars().forEach(jar -> jars.put(name(jar), jar));
+        // A package may lack JUnit 5, whose version follows from the release.
+        installation.childJars().stream().filter(jar -> !LabTools.isReplaceable(jar)).forEach(jar -> jars.put(name(jar), jar));
         installation.lib().stream()
                 .filter(jar -> DECIDING.stream().anyMatch(name -> name(jar).startsWith(name + "-")))
                 .forEach(jar -> jars.put(name(jar), jar));

@@ -44,7 +44,7 @@ public record TestJar(
 
     private static final String CLASS = ".class";
     private static final String SOURCES = "ASSAY-INF/sources/";
-    private static final String RESOURCES = "ASSAY-INF/resources/";
+    static final String RESOURCES = "ASSAY-INF/resources/";
 
     /** Copies the maps, not their values. */
     public TestJar {

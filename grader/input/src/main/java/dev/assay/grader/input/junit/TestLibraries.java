@@ -74,16 +74,18 @@ public final class TestLibraries {
         this(installation, List.of());
     }
 
-    /** The same, followed by a lab's own jars. */
+    /** The same, followed by a lab's own jars. If these include JUnit, it replaces the installation's. */
     public TestLibraries(Installation installation, List<Path> more) {
-        optional = installation.testLibraries();
+        optional = LabTools.notReplaced(installation.testLibraries(), more);
         classPath = Stream.concat(
-                        installation.childJars().stream()
+                        LabTools.notReplaced(installation.childJars(), more).stream()
                                 .filter(jar -> JUNIT_5.matcher(fileName(jar)).matches()),
                         Stream.concat(optional.stream(), more.stream()))
                 .toList();
+        // Lombok's classes exist only while sources are compiled.
         finder = new URLClassLoader(
-                classPath.stream().map(TestLibraries::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+                classPath.stream().filter(jar -> !LabTools.isLombok(jar)).map(TestLibraries::url).toArray(URL[]::new),
+                ClassLoader.getPlatformClassLoader());
     }
 
     /** The jars that tests are compiled against. */
@@ -140,7 +142,7 @@ public final class TestLibraries {
     /** The same, and in a lab with goals also JUnit 4 and AssertJ, which students' tests may always use. */
     public static List<Path> withThoseForStudentTests(Lab lab, Installation installation) {
         List<Path> needed = neededBy(lab, installation);
-        return installation.testLibraries().stream()
+        return LabTools.notReplaced(installation.testLibraries(), LabTools.of(lab)).stream()
                 .filter(jar -> needed.contains(jar)
                         || (!lab.stated().goals().isEmpty() && FOR_STUDENT_TESTS.contains(artifact(fileName(jar)))))
                 .toList();

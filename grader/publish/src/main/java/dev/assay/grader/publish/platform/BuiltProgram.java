@@ -26,7 +26,7 @@ final class BuiltProgram {
     ProgramFiles addTo(Bundle bundle, String prefix, List<Lab> labs) throws IOException {
         ProgramFiles program = new ProgramFiles(bundle, prefix);
         program.addTestLibraries(installation, labs);
-        program.addJars(installation);
+        program.addJarsFor(installation, labs);
         return withLauncher(program);
     }
 

@@ -6,6 +6,8 @@ import dev.assay.grader.bytecode.aot.CacheUse;
 import dev.assay.grader.bytecode.aot.JvmStart;
 import dev.assay.grader.bytecode.weave.Library;
 import dev.assay.grader.bytecode.weave.OnDemandLibrary;
+import dev.assay.grader.input.junit.LabTools;
+import dev.assay.grader.input.junit.PinnedTools;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Installation;
@@ -61,6 +63,7 @@ final class ChildFactory implements ChildProcess.Source {
     private volatile boolean isCacheUnwritable;
     private final Map<Boolean, Optional<Library>> libraries = new HashMap<>();
     private final Map<Boolean, OnDemandLibrary> onDemand = new ConcurrentHashMap<>();
+    private final Map<Path, Path> sharedJars = new ConcurrentHashMap<>();
 
     /** @param tuning further flags for the JVM, which may change its speed and nothing else */
     ChildFactory(Installation installation, AotCaches caches, List<String> tuning, Consumer<String> announce) {
@@ -150,9 +153,9 @@ final class ChildFactory implements ChildProcess.Source {
 
     /** Has the class path and the module options of a JUnit lab's test process, so that it can use its start-up cache. */
     @Override
-    public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
-        CacheUse cache = cacheUse(false, existing -> junitCache(false, existing));
-        JvmStart usual = junitStart(false, library(false, false));
+    public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes, List<Path> junit) throws IOException {
+        CacheUse cache = cacheUse(false, existing -> junitCache(false, junit, existing));
+        JvmStart usual = junitStart(false, junit, library(false, false));
         List<String> flags = standardFlags(usual.flags(), usesMockito ? installation.testLibraries() : List.of(), heapMegabytes);
         // Most projects finish within seconds. A test that computes for longer still reaches the optimizing compiler.
         flags.addAll(JvmStart.LONG_RUN);
@@ -242,7 +245,7 @@ final class ChildFactory implements ChildProcess.Source {
     @Override
     public CacheUse cacheUse(Lab lab) {
         return cacheUse(hasThreads(lab), existing -> lab.manifest().has(Capability.LINKED_TESTS)
-                ? junitCache(hasThreads(lab), existing)
+                ? junitCache(hasThreads(lab), LabTools.junitOf(lab), existing)
                 : labCache(lab, existing));
     }
 
@@ -265,10 +268,12 @@ final class ChildFactory implements ChildProcess.Source {
         }
     }
 
-    /** All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries. */
-    private CacheUse junitCache(boolean hasThreads, AotCaches existing) throws IOException {
-        String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
-        return caches.use(name, junitStart(hasThreads, library(hasThreads, false)), new JUnitTraining(installation, hasThreads, existing));
+    /** All JUnit labs on one version of JUnit share a cache. Student projects share a folder of caches, but not their libraries. */
+    private CacheUse junitCache(boolean hasThreads, List<Path> junit, AotCaches existing) throws IOException {
+        String name = "%s%s-%08x".formatted(
+                hasThreads ? "threads" : "junit", junit.isEmpty() ? "" : "6", installation.home().toString().hashCode());
+        return caches.use(name, junitStart(hasThreads, junit, library(hasThreads, false)),
+                new JUnitTraining(installation, hasThreads, junit, existing));
     }
 
     private CacheUse labCache(Lab lab, AotCaches existing) throws IOException {
@@ -300,13 +305,13 @@ final class ChildFactory implements ChildProcess.Source {
 
     private JvmStart start(Lab lab, Optional<Library> copies) {
         if (lab.manifest().has(Capability.LINKED_TESTS)) {
-            return junitStart(hasThreads(lab), copies);
+            return junitStart(hasThreads(lab), LabTools.junitOf(lab), copies);
         }
         return start(copies, Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).toList(), List.of());
     }
 
     /** A JUnit lab's tests come with the order, so the lab's jars need not be readable. */
-    private JvmStart junitStart(boolean hasThreads, Optional<Library> copies) {
+    private JvmStart junitStart(boolean hasThreads, List<Path> junit, Optional<Library> copies) {
         // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.
         List<String> flags = new ArrayList<>(List.of("-Xss64m", "-Dassay.depth=25000"));
         // An agent adds this module, and the JVM refuses a start-up cache that was built without it.
@@ -318,7 +323,25 @@ final class ChildFactory implements ChildProcess.Source {
         if (!System.lineSeparator().equals("\n")) {
             flags.add("-Dline.separator=\n");
         }
-        return start(copies, installation.testLibraries(), flags);
+        JvmStart usual = start(copies, installation.testLibraries(), flags);
+        List<Path> classPath = new ArrayList<>(LabTools.notReplaced(usual.classPath(), junit));
+        junit.forEach(jar -> classPath.add(sharedJars.computeIfAbsent(jar, this::shared)));
+        return new JvmStart(usual.flags(), classPath, MAIN);
+    }
+
+    /** The checked copy of a lab's tool, or the checked jar itself if no copy can be written. */
+    private Path shared(Path jar) {
+        try {
+            return PinnedTools.shared(jar, installation.cache(), Files::copy);
+        } catch (IOException unwritable) {
+            isCacheUnwritable = true;
+            try {
+                PinnedTools.require(jar);
+            } catch (IOException e) {
+                throw new UncheckedIOException(jar + " cannot be read; rebuild the lab", e);
+            }
+            return jar;
+        }
     }
 
     private JvmStart start(Optional<Library> copies, List<Path> moreJars, List<String> ownFlags) {

@@ -6,6 +6,7 @@ import dev.assay.grader.sandbox.isolate.SandboxStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +113,7 @@ interface ChildProcess extends AutoCloseable {
         }
 
         /** Starts a confined child for the comparison run of an import. */
-        default ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
+        default ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes, List<Path> junit) throws IOException {
             throw new IOException("there is no such child");
         }
 

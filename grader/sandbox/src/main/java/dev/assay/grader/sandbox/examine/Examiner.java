@@ -405,7 +405,7 @@ public final class Examiner {
      * @throws IOException if it cannot be started or given its files
      */
     public Optional<String> runPlainly(PlainExamination examination, boolean usesMockito, int heapMegabytes) throws IOException {
-        try (ChildProcess child = children.startPlainRun(usesMockito, heapMegabytes)) {
+        try (ChildProcess child = children.startPlainRun(usesMockito, heapMegabytes, examination.junit())) {
             return examination.run(child, patience);
         }
     }

@@ -21,6 +21,7 @@ import dev.assay.grader.input.lab.LabManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,15 +34,17 @@ import java.util.stream.Stream;
  * What the test process for JUnit labs does while its start-up cache is made. It runs built-in tests, a few for each
  * library that is installed, so the cache serves every lab and no lab's code runs outside the sandbox.
  *
+ * @param junit the checked jars that replace JUnit 5, if any
  * @param existing the caches that the compiler may use; it must not build one during a training
  */
-record JUnitTraining(Installation installation, boolean hasThreads, AotCaches existing) implements TrainingRun {
+record JUnitTraining(Installation installation, boolean hasThreads, List<Path> junit, AotCaches existing)
+        implements TrainingRun {
     private static final long FUEL = 100_000_000;
     private static final int TIMEOUT_FACTOR = 10;
 
     @Override
     public void with(Process process) throws IOException {
-        TestLibraries libraries = new TestLibraries(installation);
+        TestLibraries libraries = new TestLibraries(installation, junit);
         SortedMap<String, byte[]> classes = new TreeMap<>();
         try (Compiler compiler = new Compiler(existing)) {
             List<SourceFile> sources = sources().stream()
@@ -55,7 +58,7 @@ record JUnitTraining(Installation installation, boolean hasThreads, AotCaches ex
             classes.putAll(compiled.bytes());
             TestJar tests = new TestJar(classes, new TreeMap<>(), new TreeMap<>());
             Admission admission = AdmissionCheck.of(
-                            new JUnitLinker(lab(classes), tests, TestJar.EMPTY, installation, compiler))
+                            new JUnitLinker(lab(classes), tests, TestJar.EMPTY, junit, installation, compiler))
                     .admit(new Compiled.Classes(new TreeMap<>(), Map.of(), List.of()));
             SortedMap<String, byte[]> entries = new TreeMap<>(((Admission.Admitted) admission).classes());
             entries.putAll(StandaloneTests.entries(classes.values()));

@@ -9,15 +9,21 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** One process of an import's comparison run. Its files come through a pipe, so no other user can read them. */
-public record PlainExamination(PlainOrder order, Contents contents, Consumer<PlainEvent> events) {
+/**
+ * One process of an import's comparison run. Its files come through a pipe, so no other user can read them.
+ *
+ * @param junit the jars that replace JUnit 5, if any
+ */
+public record PlainExamination(PlainOrder order, List<Path> junit, Contents contents, Consumer<PlainEvent> events) {
     /** The files of the process's private folder. */
     public interface Contents {
         /** Adds an entry for each file and folder. */

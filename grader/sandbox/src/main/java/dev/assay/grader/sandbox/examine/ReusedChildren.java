@@ -7,7 +7,9 @@ import dev.assay.grader.sandbox.isolate.SandboxStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -90,8 +92,8 @@ record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean 
     }
 
     @Override
-    public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
-        return source.startPlainRun(usesMockito, heapMegabytes);
+    public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes, List<Path> junit) throws IOException {
+        return source.startPlainRun(usesMockito, heapMegabytes, junit);
     }
 
     @Override

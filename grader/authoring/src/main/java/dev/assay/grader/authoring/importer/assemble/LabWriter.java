@@ -10,6 +10,7 @@ import dev.assay.grader.core.pack.JUnitSources.Source;
 import dev.assay.grader.core.pack.LabReplacement;
 import dev.assay.grader.input.intake.ResourceVersions;
 import dev.assay.grader.input.intake.Wording;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestMethod;
 import dev.assay.grader.input.lab.LabManifest;
 import java.io.IOException;
@@ -96,10 +97,11 @@ public record LabWriter(Path pack, Notes notes) {
                     "The import ignores the visibility of @GradedTest. Use --public and --hidden to choose the tests that"
                             + " students get, and each test's \"feedback\" in lab.json for what they learn of a hidden one (docs/reference/formats.md).");
         }
-        if (!sources.libraries().isEmpty()) {
+        if (sources.libraries().size() > sources.tools().size()) {
             notes.add(
                     "The lab stores these libraries. Students get all but the course jars that only hidden tests use: "
                             + Notes.list(sources.libraries().stream()
+                                    .filter(jar -> !LabTools.isTool(jar))
                                     .map(jar -> jar.getFileName().toString())
                                     .toList()));
         }

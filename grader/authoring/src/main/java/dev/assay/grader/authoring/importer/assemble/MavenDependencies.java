@@ -11,6 +11,7 @@ import dev.assay.grader.core.pack.MavenBuild;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.io.Folders;
 import dev.assay.grader.input.io.XmlText;
+import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates and repositories. */
-public record MavenDependencies(Installation program, Path scratch, Map<String, String> repositories, Notes notes) {
+public record MavenDependencies(
+        Installation program, Path scratch, Map<String, String> repositories, List<Path> tools, Notes notes) {
     /** The artifacts that come with Assay, or that only launch tests. */
     private static final String BUNDLED =
             "junit|junit-(bom|jupiter(-api|-engine|-params)?|vintage-engine|platform-(?!suite|runner)[a-z-]+)"
@@ -41,7 +43,7 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
             if (!known.containsKey(pom)) {
                 Path scratch = Files.createTempDirectory("assay-pom-");
                 try {
-                    known.put(pom, new MavenDependencies(program, scratch, repositories, new Notes()).download(pom));
+                    known.put(pom, new MavenDependencies(program, scratch, repositories, List.of(), new Notes()).download(pom));
                 } finally {
                     Folders.delete(scratch);
                 }
@@ -72,12 +74,14 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
         return library.artifact().matches(BUNDLED);
     }
 
-    /** Further parts of JUnit, such as suites, work only in the version of the parts that come with Assay. */
+    /** Further parts of JUnit, such as suites, work only in the version of the parts that the lab runs on. */
     private Coordinates aligned(Coordinates library) {
         return library.group().matches("org\\.junit\\.(platform|jupiter)")
                         && library.version().matches("|6\\..*")
                 ? library.with(
-                        version(program.childJars(), library.group().replace("org.junit.", "junit-") + "-engine"),
+                        version(
+                                new TestLibraries(program, tools).classPath(),
+                                library.group().replace("org.junit.", "junit-") + "-engine"),
                         false)
                 : library;
     }
@@ -146,7 +150,7 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
             return Map.of();
         }
         var maven =
-                new MavenDependencies(program, Files.createDirectory(scratch.resolve("bundled")), repositories, notes);
+                new MavenDependencies(program, Files.createDirectory(scratch.resolve("bundled")), repositories, tools, notes);
         Optional<String> error = maven.run(bundled, managed, platforms);
         if (error.isPresent()) {
             notes.addCause(

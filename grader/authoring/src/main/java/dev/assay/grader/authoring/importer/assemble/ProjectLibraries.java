@@ -7,12 +7,15 @@ import dev.assay.grader.authoring.importer.description.ProjectDescription;
 import dev.assay.grader.authoring.importer.files.FileTree;
 import dev.assay.grader.authoring.importer.files.JavaFile;
 import dev.assay.grader.authoring.importer.files.Notes;
+import dev.assay.grader.authoring.importer.libraries.ProjectTools;
 import dev.assay.grader.authoring.importer.libraries.ReplacedLibraries;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.core.pack.JUnitBuild;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.junit.CourseJar;
+import dev.assay.grader.input.junit.LabTools;
+import dev.assay.grader.input.junit.PinnedTools;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.ProjectSettings;
@@ -23,11 +26,13 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /** Gives a lab the libraries and system properties that its project's build declares. */
@@ -60,7 +65,10 @@ public final class ProjectLibraries {
         List<Path> jars = new ArrayList<>(sources.libraries());
         List<Coordinates> dependencies = new ArrayList<>(description.all(Field.DEPENDENCIES));
         forMain.addAll(jarsOf(Jar.Scope.MAIN));
-        // JUnit 6's suite engine fails on JUnit 5.
+        ProjectTools fetcher = new ProjectTools(program, scratch);
+        Optional<Boolean> isJUnit6 = ProjectTools.declaresJUnit6(description, jars);
+        List<Path> tools = new ArrayList<>(isJUnit6.orElse(false) ? fetcher.fetch(PinnedTools.JUNIT_6) : List.of());
+        // The suite engine works only with its own release of JUnit.
         if (jars.removeIf(jar -> jar.getFileName().toString().matches("junit-platform-(suite|console)[a-z-]*6\\..*"))) {
             dependencies.add(new Coordinates("org.junit.platform", "junit-platform-suite", "6.0"));
         }
@@ -69,7 +77,7 @@ public final class ProjectLibraries {
             forMain.addAll(isMain ? List.of(jar.getFileName()) : List.of());
         };
         MavenDependencies maven =
-                new MavenDependencies(program, scratch, description.settings(Field.REPOSITORIES), notes);
+                new MavenDependencies(program, scratch, description.settings(Field.REPOSITORIES), tools, notes);
         maven.resolve(dependencies, description.all(Field.MANAGED), description.all(Field.PLATFORMS))
                 .forEach(add);
         for (Path file : jars) {
@@ -79,13 +87,24 @@ public final class ProjectLibraries {
             }
         }
         ReplacedLibraries replaced = new ReplacedLibraries(program, compiler, description, sources);
-        List<Diagnostic> errors = replaced.errors(jars);
+        List<Diagnostic> errors = replaced.errors(with(jars, tools));
+        if (isJUnit6.isEmpty() && errors.stream().anyMatch(ProjectTools::isMissingFromJUnit)) {
+            List<Path> junit = fetcher.fetch(PinnedTools.JUNIT_6);
+            List<Diagnostic> remaining = replaced.errors(with(with(jars, tools), junit));
+            if (remaining.stream().noneMatch(ProjectTools::isMissingFromJUnit)) {
+                tools.addAll(junit);
+                errors = remaining;
+            }
+        }
+        if (tools.stream().anyMatch(LabTools::isJUnit)) {
+            notes.add("The lab runs on JUnit %s.".formatted(PinnedTools.JUNIT_6.version()));
+        }
         if (errors.stream().anyMatch(JUnitBuild::isMissingPackage)) {
             maven.neededByBundled(dependencies, description.all(Field.MANAGED), description.all(Field.PLATFORMS), jars)
                     .forEach(add);
-            errors = replaced.errors(jars);
+            errors = replaced.errors(with(jars, tools));
         }
-        replaced.involvedIn(errors).ifPresent(notes::addCause);
+        replaced.involvedIn(errors, tools).ifPresent(notes::addCause);
         if (!description.all(Field.ALLOW).isEmpty()) {
             // A typo is reported before the tests run. Which jars students get is known only afterwards.
             List<String> classes = new ArrayList<>();
@@ -98,13 +117,17 @@ public final class ProjectLibraries {
                 .flatMap(file -> file.types().stream())
                 .toList();
         return sources.with(
-                SolutionInJars.removeFrom(jars.stream().distinct().toList(), solution, scratch, notes),
+                with(SolutionInJars.removeFrom(jars.stream().distinct().toList(), solution, scratch, notes), tools),
                 sources.setup()
                         .with(new ProjectSettings(
                                 new TreeMap<>(description.settings(Field.PROPERTIES)),
                                 List.of(),
                                 sources.setup().project().usesTestLibraries(),
                                 List.of())));
+    }
+
+    private static List<Path> with(List<Path> jars, List<Path> more) {
+        return Stream.concat(jars.stream(), more.stream()).toList();
     }
 
     /** Lets submissions compile against the libraries of the main code that the solution does not use. */
@@ -117,6 +140,9 @@ public final class ProjectLibraries {
         forAny.removeAll(jarsOf(Jar.Scope.TEST));
         boolean declaresTestLibrary = !excluded.isEmpty();
         for (Path jar : sources.libraries()) {
+            if (LabTools.isTool(jar)) {
+                continue;
+            }
             boolean isDeclared = forMain.contains(jar.getFileName());
             if (!isDeclared && !forAny.contains(jar.getFileName())) {
                 excluded.put(jar.getFileName().toString(), "not on the class path of the main code");

@@ -51,13 +51,13 @@ public record ReplacedLibraries(
     }
 
     /** Names both versions of each replaced library that these errors, or the files that have them, mention. */
-    public Optional<String> involvedIn(List<Diagnostic> errors) {
+    public Optional<String> involvedIn(List<Diagnostic> errors, List<Path> tools) {
         Set<String> places = errors.stream().map(Diagnostic::file).collect(Collectors.toSet());
         String text = Stream.concat(
                         errors.stream().map(Diagnostic::message),
                         all().filter(source -> places.contains(source.place())).map(Source::text))
                 .collect(Collectors.joining("\n"));
-        List<Path> ours = new TestLibraries(program).classPath();
+        List<Path> ours = new TestLibraries(program, tools).classPath();
         List<String> lines = new ArrayList<>();
         for (Library library : BUNDLED) {
             String own = version(ours, library.artifact());

@@ -51,13 +51,6 @@ public final class KnownLimits {
     /** What may keep the project from compiling. */
     public static List<String> ofCompiler(ProjectDescription description, ProjectFiles project) {
         List<String> limits = new ArrayList<>();
-        if (Stream.of(Field.DEPENDENCIES, Field.PLATFORMS)
-                .flatMap(field -> description.all(field).stream())
-                .anyMatch(one ->
-                        one.group().startsWith("org.junit") && one.version().startsWith("6."))) {
-            limits.add(
-                    "The project uses JUnit 6, but Assay runs JUnit 5. Replace any API that is new in JUnit 6, because it does not compile. Nested classes do not inherit @TestMethodOrder, and CSV is parsed differently.");
-        }
         if (description.is(Field.PREVIEW)) {
             limits.add(
                     "The build enables preview features, but Assay compiles without them. Replace those that are not final in Java 25.");

@@ -17,6 +17,7 @@ import dev.assay.grader.core.pack.JUnitBuild;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.JUnitSources.Source;
 import dev.assay.grader.input.intake.SubmittedSources;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.InvalidLab;
@@ -119,7 +120,8 @@ public final class Candidate {
             for (String name : jars) {
                 Files.setPosixFilePermissions(
                         lab.folder().resolve(name),
-                        PosixFilePermissions.fromString(name.equals(Lab.LIBRARIES) ? "rw-r--r--" : "rw-------"));
+                        PosixFilePermissions.fromString(
+                                name.equals(Lab.LIBRARIES) || name.startsWith(LabTools.FOLDER) ? "rw-r--r--" : "rw-------"));
             }
             for (Path folder : List.of(scratch, lab.folder())) {
                 Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));

@@ -9,6 +9,7 @@ import dev.assay.grader.authoring.importer.assemble.UsedFiles;
 import dev.assay.grader.authoring.importer.description.Surefire;
 import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.authoring.importer.trial.PlainResults.FileUse;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestMethod;
 import dev.assay.grader.input.lab.InvalidLab;
@@ -16,6 +17,7 @@ import dev.assay.grader.input.lab.ProjectSettings;
 import dev.assay.grader.sandbox.examine.Examiner;
 import dev.assay.grader.sandbox.examine.PlainExamination;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -120,8 +122,11 @@ public record Comparison(
                     copy.sources().setup().project().properties(),
                     copy.writtenClasses());
             results.take(new PlainEvent(PlainEvent.Kind.CLASS, left.getFirst()));
+            List<Path> junit = copy.sources().tools().stream().filter(LabTools::isJUnit).toList();
             Optional<String> end = examiner.runPlainly(
-                    new PlainExamination(order, zip -> copy.addTo(zip, omitted), events), usesMockito, heapMegabytes());
+                    new PlainExamination(order, junit, zip -> copy.addTo(zip, omitted), events),
+                    usesMockito,
+                    heapMegabytes());
             if (end.isEmpty()) {
                 left.subList(0, left.indexOf(results.type) + 1).clear();
                 continue;

@@ -11,6 +11,7 @@ import dev.assay.grader.authoring.importer.trial.PlainResults.FileUse;
 import dev.assay.grader.core.pack.JUnitBuild;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.JUnitSources.Source;
+import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.lab.LabManifest.Visibility;
 import java.io.IOException;
@@ -41,7 +42,9 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
         project.resources(_ -> true).forEach((path, file) -> files.put(PlainOrder.CLASSES + path, file));
         files.keySet().removeAll(omitted);
         for (Path jar : sources.libraries()) {
-            files.put(PlainOrder.LIBRARIES + (10_000 + sources.libraries().indexOf(jar)) + ".jar", jar);
+            if (!LabTools.isTool(jar)) {
+                files.put(PlainOrder.LIBRARIES + (10_000 + sources.libraries().indexOf(jar)) + ".jar", jar);
+            }
         }
         for (String path : project.contents().keySet()) {
             solutionAt(path)

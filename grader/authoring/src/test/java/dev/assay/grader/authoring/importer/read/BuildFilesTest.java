@@ -7,14 +7,14 @@ import dev.assay.grader.authoring.importer.assemble.CompilableSources;
 import dev.assay.grader.authoring.importer.description.Field;
 import dev.assay.grader.authoring.importer.description.ProjectDescription;
 import dev.assay.grader.authoring.importer.description.Surefire;
-import dev.assay.grader.authoring.importer.files.ProjectFiles;
-import dev.assay.grader.authoring.importer.review.KnownLimits;
+import dev.assay.grader.authoring.importer.libraries.ProjectTools;
 import dev.assay.grader.core.pack.JUnitSources.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -136,9 +136,7 @@ class BuildFilesTest {
         assertEquals(
                 "[g:a:3, org.junit.jupiter:junit-jupiter:6.0.1]",
                 build.all(Field.DEPENDENCIES).toString());
-        assertTrue(KnownLimits.ofCompiler(build, new ProjectFiles(build))
-                .getFirst()
-                .contains("JUnit 6"));
+        assertEquals(Optional.of(true), ProjectTools.declaresJUnit6(build, List.of()));
     }
 
     @Test

@@ -376,6 +376,8 @@ public final class JUnitTests {
                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
                 .configurationParameter("junit.jupiter.execution.order.random.seed", "0")
                 .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
+                // JUnit 6 would print with every test of JUnit 4 that its engine is deprecated.
+                .configurationParameter("junit.vintage.discovery.issue.reporting.enabled", "false")
                 .build();
     }
 
