@@ -1,5 +1,6 @@
 package dev.assay.grader.authoring.importer;
 
+import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.grader.authoring.importer.assemble.AssertingClasses;
 import dev.assay.grader.authoring.importer.assemble.CompilableSources;
 import dev.assay.grader.authoring.importer.assemble.ImportedHandout;
@@ -26,6 +27,7 @@ import dev.assay.grader.authoring.importer.files.JavaFile;
 import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.authoring.importer.files.ProjectFiles;
 import dev.assay.grader.authoring.importer.files.UnusedTestCode;
+import dev.assay.grader.authoring.importer.libraries.DatabaseDrivers;
 import dev.assay.grader.authoring.importer.review.BareAssertions;
 import dev.assay.grader.authoring.importer.review.FailedTests;
 import dev.assay.grader.authoring.importer.review.ImportReview;
@@ -381,7 +383,12 @@ public final class ProjectImport {
             Optional<CaseTests> cases, Built built, Observed observed, LabManifest start, Path scratch)
             throws IOException {
         JUnitSources sources = observed.sources();
-        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, description, progress, failures, notes);
+        List<String> database = databaseAccess(observed, start);
+        var withDatabase = new ProjectDescription.Builder(description.root(), "the database's driver");
+        withDatabase.addAll(Field.ALLOW, database);
+        sources = sources.with(sources.libraries(), sources.setup().allowing(database));
+        RuntimeChoice choice = new RuntimeChoice(
+                program, compiler, examiner, description.plus(withDatabase.build()), progress, failures, notes);
         // Neither option may take a lab's guarantees away unless the instructor asks for it.
         boolean keepsRuntime = (description.is(Field.SKIP_FAILING)
                         && description.all(Field.ALLOW).isEmpty())
@@ -412,6 +419,40 @@ public final class ProjectImport {
                 .toList();
         var main = built.libraries().mainClassPath(observed.plain().orElseGet(PlainResults::new)::mayNeed);
         return choice.choose(runtimes, sources, main, observed.plain(), start.with(old.skipping(skipped)), scratch);
+    }
+
+    /** The entry of {@code libraryClasses} for an embedded database, if the lab is to have one. Refuses a server. */
+    private List<String> databaseAccess(Observed observed, LabManifest start) {
+        PlainResults plain = observed.plain().orElseGet(PlainResults::new);
+        JUnitSetup asked = start.setup().in(JUnitRuntime.STANDARD).allowing(description.all(Field.ALLOW));
+        List<EmbeddedDatabase> databases =
+                DatabaseDrivers.needed(observed.sources().libraries(), plain::mayNeed, asked.allowsRoutines());
+        Optional<String> server = DatabaseDrivers.server(observed.sources());
+        if (server.isPresent() && plain.failsWithJdbc()) {
+            if (databases.isEmpty() && !plain.passesAny()) {
+                throw new InvalidLab(List.of(server.get()));
+            }
+            notes.addCause(server.get());
+        } else if (databases.isEmpty() && observed.plain().isEmpty()) {
+            server.ifPresent(notes::addCause);
+        }
+        if (databases.isEmpty()) {
+            return List.of();
+        }
+        String titles = Notes.list(databases.stream().map(EmbeddedDatabase::title).toList());
+        boolean isUpdate = !start.tests().isEmpty();
+        boolean keepsRuntime = isUpdate || (description.is(Field.SKIP_FAILING) && description.all(Field.ALLOW).isEmpty());
+        JUnitRuntime runtime =
+                description.one(Field.RUNTIME).orElse(keepsRuntime ? start.setup().runtime() : JUnitRuntime.STANDARD);
+        if (!Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(runtime)) || (isUpdate && !asked.usesDatabase())) {
+            notes.addCause("The tests use %s. To give students JDBC, add --runtime standard --allow %s"
+                    .formatted(titles, JUnitSetup.JDBC));
+            return List.of();
+        }
+        notes.add(
+                "The tests use %s, so the lab needs the standard runtime. Student code may use JDBC, and those of the driver's classes that your solution uses."
+                        .formatted(titles));
+        return List.of(JUnitSetup.JDBC);
     }
 
     /** The manifest with the tests that the solution passes. */

@@ -10,6 +10,12 @@ import java.util.Map;
 
 /** What students read: what there is of the JDK, topic by topic, and what is missing on purpose. */
 public final class AllowedPage {
+    private static final String DATABASES = """
+
+            ## Databases
+            This lab also allows `java.sql`, `javax.sql`, and `Class.forName` for its driver. Each test starts with the original data.
+            """;
+
     private static final String BUDGETS = """
             Assay counts instructions, not seconds. Each test allows many times the instructions and memory that a good solution
             needs. Calls may nest 25,000 deep. If your code exceeds a budget, the test fails and reports the line.
@@ -98,7 +104,8 @@ public final class AllowedPage {
 
                 Staff can see where your code uses reflection, class loaders, native code or file descriptors.
                 """;
-        return page.replace("512 MB of memory", setup.project().heapMegabytes() + " MB of memory") + FaultSection.of(lab);
+        return page.replace("512 MB of memory", setup.project().heapMegabytes() + " MB of memory")
+                + (setup.usesDatabase() ? DATABASES : "") + FaultSection.of(lab);
     }
 
     /** The page for a runtime's allow-list. A topic of a later allow-list replaces the earlier topic of the same title. */

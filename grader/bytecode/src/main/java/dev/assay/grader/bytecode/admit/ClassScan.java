@@ -495,8 +495,8 @@ final class ClassScan {
             Optional<VisibleClasses.Declared> declared = world.method(ownerName, name, type.descriptorString());
             member(ownerName, name, declared, Optional.of(type));
             signature(ownerName, name, declared, typesOf(type));
-            if (declared.filter(one -> BundleCalls.mustRedirect(one.className(), name, allowed)).isPresent()) {
-                traps.redirectBundleCalls(owner, type);
+            if (declared.filter(one -> LoadingCalls.mustRedirect(one.className(), name, type, allowed)).isPresent()) {
+                traps.redirect(owner, name, type);
             }
         }
     }

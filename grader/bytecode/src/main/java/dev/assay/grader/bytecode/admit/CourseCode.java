@@ -116,6 +116,9 @@ final class CourseCode {
     /** A list with the JDK classes that the lab names, and the types that student code needs to call its libraries. */
     AllowList extend(AllowList list) {
         AllowList extended = allowsReflectivePackage(setup, library) ? list.and("allow-list-libraries.txt") : list;
+        if (setup.usesDatabase()) {
+            extended = extended.and("allow-list-jdbc.txt");
+        }
         Map<String, Boolean> decided = new ConcurrentHashMap<>();
         return setup.has(Capability.UNMODIFIED_LIBRARIES)
                         && !setup.libraryClasses().isEmpty()

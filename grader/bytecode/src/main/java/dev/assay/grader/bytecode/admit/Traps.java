@@ -47,7 +47,7 @@ final class Traps {
     /** The source line of each method that becomes a trap as a whole. */
     private final IdentityHashMap<MethodModel, Integer> replaced = new IdentityHashMap<>();
 
-    private final Set<BundleCalls.Target> bundleCalls = new HashSet<>();
+    private final Set<LoadingCalls.Target> loadingCalls = new HashSet<>();
 
     /** Whether the course wrote this class, so that a report does not list its forbidden places. */
     private boolean isGiven;
@@ -75,8 +75,8 @@ final class Traps {
     }
 
     /** Marks the calls of {@code ResourceBundle.getBundle} that have this owner and type. */
-    void redirectBundleCalls(ClassDesc owner, MethodTypeDesc type) {
-        bundleCalls.add(new BundleCalls.Target(owner, type));
+    void redirect(ClassDesc owner, String name, MethodTypeDesc type) {
+        loadingCalls.add(new LoadingCalls.Target(owner, name, type));
     }
 
     /** Keeps the annotations and the other attributes of the methods that get a trap. */
@@ -86,7 +86,7 @@ final class Traps {
     }
 
     boolean isEmpty() {
-        return places.isEmpty() && removed.isEmpty() && replaced.isEmpty() && bundleCalls.isEmpty();
+        return places.isEmpty() && removed.isEmpty() && replaced.isEmpty() && loadingCalls.isEmpty();
     }
 
     /** The class file with its traps. Those of a given class of a JUnit lab say that the student is not at fault. */
@@ -107,10 +107,10 @@ final class Traps {
                 builder.with(element);
             }
         });
-        return bundleCalls.isEmpty()
+        return loadingCalls.isEmpty()
                 ? trapped
                 : writer.transformClass(
-                        writer.parse(trapped), ClassTransform.transformingMethodBodies(new BundleCalls(bundleCalls)));
+                        writer.parse(trapped), ClassTransform.transformingMethodBodies(new LoadingCalls(loadingCalls)));
     }
 
     private void write(CodeBuilder code, MethodModel method) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.core.pack;
 
+import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.grader.bytecode.admit.SizeFactor;
 import dev.assay.grader.bytecode.compile.Compiled;
 import dev.assay.grader.bytecode.compile.Compiler;
@@ -203,6 +204,10 @@ public record JUnitBuild(
             libraries.providing(forPublicTests.classes().keySet()).stream()
                     .filter(libraries::isPublished)
                     .forEach(whole::add);
+        }
+        if (sources.setup().usesDatabase()) {
+            whole.addAll(libraries.providing(
+                    Stream.of(EmbeddedDatabase.values()).map(EmbeddedDatabase::driver).collect(Collectors.toSet())));
         }
         List<Path> leaking = new ArrayList<>(libraries.providing(sources.testedClasses().stream()
                 .map(name -> name.replace('.', '/'))

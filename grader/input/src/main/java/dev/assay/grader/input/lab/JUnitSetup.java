@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param release the project's Java release, for sources that do not compile as Java 25; 0 if there is none
  * @param supplied paths of the solution's sources that belong to the course; grading always uses the course's copy
  * @param libraryClasses what student code may use of the lab's libraries: binary names, or packages followed by ".*";
- *     or {@link #ALL}
+ *     or {@link #ALL}, {@link #JDBC} and {@link #JDBC_ROUTINES}
  */
 public record JUnitSetup(
         JUnitRuntime runtime,
@@ -25,6 +25,12 @@ public record JUnitSetup(
 
     /** The entry of {@code libraryClasses} that switches the allow-list off. It needs the standard runtime. */
     public static final String ALL = "all";
+
+    /** The entry of {@code libraryClasses} for a lab with an embedded database. It needs the standard runtime. */
+    public static final String JDBC = "jdbc";
+
+    /** The same, but the database keeps its Java routines and native extensions, with which students can run any code. */
+    public static final String JDBC_ROUTINES = "jdbc-routines";
 
     /** The folder of a console program's cases among the resources. */
     public static final String CASES = "cases/";
@@ -82,6 +88,17 @@ public record JUnitSetup(
     /** Whether submissions run without the allow-list, so that only the sandbox confines them. */
     public boolean allowsAll() {
         return libraryClasses.contains(ALL) && has(Capability.UNMODIFIED_LIBRARIES);
+    }
+
+    /** Whether the tests work with an embedded database, which student code may use too. */
+    public boolean usesDatabase() {
+        return (libraryClasses.contains(JDBC) || libraryClasses.contains(JDBC_ROUTINES))
+                && has(Capability.UNMODIFIED_LIBRARIES);
+    }
+
+    /** Whether staff have accepted that SQL can run Java routines and native extensions. */
+    public boolean allowsRoutines() {
+        return libraryClasses.contains(JDBC_ROUTINES) || allowsAll();
     }
 
     /** Whether student code may use the library class with this internal name. */

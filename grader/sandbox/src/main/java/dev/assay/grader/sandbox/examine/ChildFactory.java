@@ -1,6 +1,7 @@
 package dev.assay.grader.sandbox.examine;
 
 import dev.assay.exam.protocol.ClassTransfer;
+import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.aot.CacheUse;
 import dev.assay.grader.bytecode.aot.JvmStart;
@@ -147,6 +148,9 @@ final class ChildFactory implements ChildProcess.Source {
             flags.add("-Dassay.stackMegabytes=" + megabytes);
         });
         flags.addAll(NativeAccess.denials(lab));
+        if (lab.manifest().setup().usesDatabase()) {
+            flags.add("-D%s=%b".formatted(EmbeddedDatabase.ROUTINES_PROPERTY, lab.manifest().setup().allowsRoutines()));
+        }
         flags.addAll(lab.manifest().setup().project().computesLong() ? JvmStart.LONG_RUN : List.of());
         return new JvmStart(flags, usual.classPath(), MAIN);
     }

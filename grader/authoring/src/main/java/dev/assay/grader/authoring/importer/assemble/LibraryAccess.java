@@ -1,5 +1,6 @@
 package dev.assay.grader.authoring.importer.assemble;
 
+import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.grader.authoring.importer.assemble.ProjectLibraries.MainClassPath;
 import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.authoring.importer.libraries.TestHelperJar;
@@ -134,6 +135,7 @@ public final class LibraryAccess {
                 named(tested(build)).filter(name -> library.apply(name) != null).toList();
         Set<String> reached = ClassReferences.closure(ofSolution, library).keySet();
         Set<String> idle = new TreeSet<>();
+        Set<String> driverJars = new HashSet<>();
         for (Path jar : build.usedLibraries()) {
             String file = jar.getFileName().toString();
             List<String> classes = ProjectLibraries.classes(jar).stream()
@@ -141,6 +143,16 @@ public final class LibraryAccess {
                     .toList();
             if (classes.stream().noneMatch(demand.isNeeded())) {
                 idle.addAll(classes);
+            }
+            List<String> drivers = Stream.of(EmbeddedDatabase.values())
+                    .map(EmbeddedDatabase::driver)
+                    .filter(classes::contains)
+                    .toList();
+            if (allowed.contains(JUnitSetup.JDBC) && !drivers.isEmpty()) {
+                // A driver's tools can run any code, so students get only the classes that the solution uses.
+                drivers.forEach(driver -> allowed.add(shown(driver)));
+                driverJars.add(file);
+                continue;
             }
             boolean isOnMainClassPath = demand.main().jars().contains(file)
                     && !demand.main().excluded().containsKey(file);
@@ -161,8 +173,9 @@ public final class LibraryAccess {
         }
         excluded.putAll(demand.main().excluded());
         excluded.keySet().removeAll(jars.keySet());
+        excluded.keySet().removeAll(driverJars);
         demand.main().undeclared().stream()
-                .filter(jar -> !jars.containsKey(jar))
+                .filter(jar -> !jars.containsKey(jar) && !driverJars.contains(jar))
                 .forEach(notGiven::add);
         demand.main().undeclared().stream()
                 .filter(jar -> jars.containsKey(jar) && Collections.disjoint(reached, jars.get(jar)))
@@ -225,7 +238,7 @@ public final class LibraryAccess {
      */
     static void requireKnown(List<String> entries, Collection<String> classes) {
         for (String entry : entries) {
-            boolean isKnown = List.of(JUnitSetup.ALL, LIBRARIES).contains(entry)
+            boolean isKnown = List.of(JUnitSetup.ALL, JUnitSetup.JDBC, JUnitSetup.JDBC_ROUTINES, LIBRARIES).contains(entry)
                     || JdkNames.has(entry)
                     || classes.stream().anyMatch(name -> entry.equals(shown(name)) || entry.equals(packageOf(name)));
             if (!isKnown) {

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.grader.authoring.importer.description.Field;
 import dev.assay.grader.authoring.importer.description.ProjectDescription;
 import dev.assay.grader.authoring.importer.files.DataFiles;
+import dev.assay.grader.authoring.importer.files.DatabaseFiles;
 import dev.assay.grader.authoring.importer.files.EarlierImport;
 import dev.assay.grader.authoring.importer.files.Globs;
 import dev.assay.grader.authoring.importer.files.HiddenNames;
@@ -111,6 +112,9 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             // A submission may read the program's own resources at other times than the solution does.
             boolean isForHidden =
                     users.getOrDefault(key, ofUnused) == Visibility.HIDDEN && !path.startsWith("src/main/resources/");
+            if (DatabaseFiles.databaseOf(files.get(key)).isPresent()) {
+                isForHidden = users.get(key) != Visibility.PUBLIC;
+            }
             boolean hasOnlyHiddenReaders = isForHidden && users.containsKey(key);
             if (added.containsKey(key)) {
                 // A second copy of one of the lab's files could publish a hidden one.

@@ -1,7 +1,10 @@
 package dev.assay.grader.authoring.importer.review;
 
+import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.exam.protocol.Measurement;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.authoring.importer.files.Notes;
+import dev.assay.grader.authoring.importer.libraries.DatabaseDrivers;
 import dev.assay.grader.authoring.importer.trial.PlainResults;
 import dev.assay.grader.authoring.importer.trial.ReferenceRun;
 import dev.assay.grader.authoring.importer.trial.RuntimeChoice;
@@ -79,6 +82,9 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run, SuiteSetu
     private List<String> remedies(List<Test> failed, int left, Optional<String> allowing) {
         List<String> lines = new ArrayList<>(allowing.stream().toList());
         JUnitSetup setup = tried.candidate().sources.setup();
+        if (failed.stream().map(run.failures()::get).anyMatch(FailedTests::needsRoutines)) {
+            lines.add(DatabaseDrivers.consent());
+        }
         String runtime = setup.runtime() == JUnitSetup.DEFAULT.runtime()
                 ? ""
                 : "--runtime " + setup.runtime().word() + " ";
@@ -111,6 +117,11 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run, SuiteSetu
             lines.add("\n" + SANDBOX);
         }
         return lines;
+    }
+
+    private static boolean needsRoutines(Outcome failure) {
+        TestOutput printed = failure.observations().output();
+        return (failure.message() + printed.beginning() + printed.text()).contains(EmbeddedDatabase.DISABLED);
     }
 
     /** Each cause with its tests, the most frequent one first. Rarer causes are cut to one line. */

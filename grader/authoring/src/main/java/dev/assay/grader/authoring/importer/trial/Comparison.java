@@ -45,6 +45,8 @@ public record Comparison(
     /** The files that a lab needs. If some may be old output, the tests that used them run again without them. */
     public UsedFiles files(PlainResults first) throws IOException {
         Map<String, FileUse> doubtful = copy.doubtful(first);
+        Map<Path, Set<String>> databases = copy.databases(first);
+        databases.values().forEach(doubtful.keySet()::removeAll);
         Set<String> needless = new TreeSet<>(doubtful.keySet());
         if (!doubtful.isEmpty()) {
             List<String> users = doubtful.values().stream()
@@ -74,7 +76,21 @@ public record Comparison(
             notes.addCause("Warning: tests need these files, but also change them. Each test starts with their present"
                     + " contents, so check that these are not the solution's output: " + Notes.list(changed));
         }
-        return copy.used(first, needless, this::isHidden);
+        Set<String> onlyForHidden = new TreeSet<>();
+        // A test may open a database without needing its data, or use one that an earlier test has opened.
+        for (Set<String> files : databases.values()) {
+            PlainResults without = run(files, classes());
+            List<String> broken = first.cases.keySet().stream()
+                    .filter(method -> first.passes(method) && !without.passes(method))
+                    .map(UnselectedTests::outermost)
+                    .toList();
+            if (broken.isEmpty()) {
+                needless.addAll(files);
+            } else if (broken.stream().allMatch(this::isHidden)) {
+                onlyForHidden.addAll(files);
+            }
+        }
+        return copy.used(first, needless, onlyForHidden, this::isHidden);
     }
 
     private boolean isHidden(String type) {

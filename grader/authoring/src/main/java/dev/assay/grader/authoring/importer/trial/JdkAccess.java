@@ -58,6 +58,9 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         if (setup.allowsAll()) {
             return Optional.of("`libraryClasses` in lab.json allows all classes, and " + RISK_OF_ALL);
         }
+        if (setup.allowsRoutines()) {
+            return Optional.of("`libraryClasses` in lab.json allows the database's routines, and " + RISK_OF_ALL);
+        }
         return setup.libraryClasses().stream()
                 .filter(JdkNames::has)
                 .reduce((first, second) -> first + ", " + second)

@@ -178,6 +178,11 @@ public final class PlainResults {
         return loaded.contains(name);
     }
 
+    /** Whether the run asked for a connection to a database, and a test failed. */
+    public boolean failsWithJdbc() {
+        return !failed.isEmpty() && hasLoaded("java/sql/DriverManager");
+    }
+
     public boolean fails(LabManifest.Test test) {
         return failed.containsKey(test.method());
     }
@@ -213,6 +218,11 @@ public final class PlainResults {
                         && tests.methods().stream()
                                 .filter(TestMethod::isDisabled)
                                 .anyMatch(one -> one.method().equals(test.method())));
+    }
+
+    /** Whether at least one test has passed. */
+    public boolean passesAny() {
+        return cases.keySet().stream().anyMatch(this::passes);
     }
 
     public boolean passes(String method) {

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.PlainOrder;
 import dev.assay.grader.authoring.importer.assemble.TestList;
 import dev.assay.grader.authoring.importer.assemble.UnselectedTests;
 import dev.assay.grader.authoring.importer.assemble.UsedFiles;
+import dev.assay.grader.authoring.importer.files.DatabaseFiles;
 import dev.assay.grader.authoring.importer.files.JavaFile;
 import dev.assay.grader.authoring.importer.files.ProjectFiles;
 import dev.assay.grader.authoring.importer.trial.PlainResults.FileUse;
@@ -97,6 +98,18 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
         return doubtful;
     }
 
+    /** The files of the project's databases that a run has used, by the main file of each database. */
+    Map<Path, Set<String>> databases(PlainResults run) {
+        Map<Path, Set<String>> databases = new TreeMap<>();
+        for (String name : run.files.keySet()) {
+            if (isData(name)) {
+                DatabaseFiles.databaseOf(project.contents().get(name.substring(PlainOrder.PROJECT.length())))
+                        .ifPresent(main -> databases.computeIfAbsent(main, _ -> new TreeSet<>()).add(name));
+            }
+        }
+        return databases;
+    }
+
     private boolean isData(String name) {
         String path = name.replaceFirst("^" + PlainOrder.PROJECT, "");
         return name.startsWith(PlainOrder.PROJECT)
@@ -109,9 +122,10 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
      * What the lab needs.
      *
      * @param needless the doubtful files without which the same tests pass
+     * @param onlyForHidden the files without which the public tests pass, even if they open them
      * @param isHidden whether a test class is hidden; the public ones have run first
      */
-    UsedFiles used(PlainResults run, Set<String> needless, Predicate<String> isHidden) {
+    UsedFiles used(PlainResults run, Set<String> needless, Set<String> onlyForHidden, Predicate<String> isHidden) {
         Map<String, Visibility> users = new TreeMap<>();
         Set<String> sourceFolders = new TreeSet<>();
         run.files.forEach((name, use) -> {
@@ -132,7 +146,11 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
                         .forEach(folder -> keys.add(ExaminationOrder.WORKING_FILE + folder));
             }
             Visibility user = isHidden.test(use.firstClass) ? Visibility.HIDDEN : Visibility.PUBLIC;
-            keys.forEach(key -> users.merge(key, user, (one, other) -> one == other ? one : Visibility.PUBLIC));
+            for (String key : keys) {
+                boolean isSecret = onlyForHidden.contains(name) && !key.endsWith("/");
+                users.merge(
+                        key, isSecret ? Visibility.HIDDEN : user, (one, other) -> one == other ? one : Visibility.PUBLIC);
+            }
         });
         // A library looks for its configuration on the class path by itself, and would do so for a student too.
         Stream<String> byTests = run.files.keySet().stream()

@@ -6,6 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import dev.assay.exam.child.junit.Databases;
 import dev.assay.exam.child.loopback.ChannelStreams;
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
@@ -42,7 +43,10 @@ public final class FileObserver implements ClassFileTransformer {
     public static volatile BiConsumer<String, Object[]> hook = (_, _) -> {};
 
     private static final String NIO = "sun.nio.fs.UnixNativeDispatcher";
-    private static final String METHODS = "open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
+    /** SQLite opens its files in native code. */
+    private static final String SQLITE = "org/sqlite/core/NativeDB";
+
+    private static final String METHODS = "_open|open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
             + "|getLength|createFileExclusively|rename|unlink|delete|mkdir|createDirectory";
 
     // From fcntl.h. RandomAccessFile has the same bit for writing.
@@ -110,6 +114,13 @@ public final class FileObserver implements ClassFileTransformer {
     }
 
     private static void observe(String method, Object[] arguments, BiConsumer<Kind, Object> report) {
+        if (method.equals(SQLITE.replace('/', '.') + "#_open")) {
+            Databases.sqliteFile((String) arguments[0]).ifPresent(file -> {
+                report.accept(Kind.READ, file);
+                report.accept(Kind.UPDATED, file);
+            });
+            return;
+        }
         int flags = arguments[1] instanceof Integer number ? number : 0;
         Kind kind = switch (method) {
             case "java.io.FileInputStream#open", "java.io.UnixFileSystem#list", NIO + "#opendir" -> Kind.READ;
@@ -171,10 +182,11 @@ public final class FileObserver implements ClassFileTransformer {
         if (loader != null && !loader.getClass().getModule().isNamed()) {
             events.accept(new PlainEvent(Kind.DEFINED, ""));
         }
-        if (ClassLoader.getSystemClassLoader().equals(loader) && !name.startsWith("dev/assay/exam/")) {
+        boolean isSqlite = SQLITE.equals(name);
+        if (!isSqlite && ClassLoader.getSystemClassLoader().equals(loader) && !name.startsWith("dev/assay/exam/")) {
             return ChannelStreams.redirected(bytes).orElse(null);
         }
-        if (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher")) {
+        if (!isSqlite && (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher"))) {
             return null;
         }
         ClassTransform hooks = (type, part) -> {
@@ -184,7 +196,7 @@ public final class FileObserver implements ClassFileTransformer {
                 type.transformMethod(method, (builder, element) -> {
                     if (element instanceof CodeModel body) {
                         builder.withCode(code -> {
-                            callHook(code, loaded.getName() + "#" + method.methodName(), method.methodTypeSymbol());
+                            callHook(code, name.replace('/', '.') + "#" + method.methodName(), method.methodTypeSymbol());
                             body.forEach(code);
                         });
                     } else {

@@ -149,6 +149,11 @@ public final class HiddenGuard {
                         .anyMatch(guarded -> (guarded + File.separator).startsWith(moved + File.separator))));
     }
 
+    /** The paths of the files that are guarded during the running test. */
+    static List<String> guardedFiles() {
+        return running.map(guard -> List.copyOf(guard.files)).orElse(List.of());
+    }
+
     boolean isSubmitted(String name) {
         return entries.containsKey(name);
     }

@@ -157,8 +157,11 @@ public final class JUnitTests {
         return running;
     }
 
-    /** Returns false if the test has left files that cannot be deleted. The next test's reset reports that. */
+    /** Returns false if the test has left files or databases that cannot be deleted. The next test's reset reports that. */
     private boolean resetFolder(ExaminationOrder.Test test) {
+        if (!Databases.closeAll()) {
+            return false;
+        }
         try {
             if (folder.isPresent()) {
                 folder.get().reset(order.submission(), test.isHidden());
@@ -314,6 +317,9 @@ public final class JUnitTests {
         boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);
         Measurements.use(isReference ? Measurements.Mode.VALIDATE : Measurements.Mode.GRADE);
         loader.prepareTest();
+        if (Databases.ARE_USED && libraries.isPresent()) {
+            Databases.load(libraries.get());
+        }
         String[] typesAndName = test.method().split("#", 2);
         List<Class<?>> types = new ArrayList<>();
         for (String name : typesAndName[0].split("/", -1)) {

@@ -107,6 +107,10 @@ final class LibraryLoader extends URLClassLoader {
             Optional<byte[]> guarded = url == null ? Optional.empty() : guardCalls.addedTo(name, original);
             Optional<byte[]> code =
                     ChannelStreams.redirected(guarded.orElse(original)).or(() -> guarded);
+            if (Databases.ARE_USED && url != null) {
+                Optional<byte[]> patched = Databases.patched(name, code.orElse(original));
+                code = patched.isPresent() ? patched : code;
+            }
             return code.isEmpty()
                     ? super.findClass(name)
                     : defineClass(
@@ -130,6 +134,9 @@ final class LibraryLoader extends URLClassLoader {
 
     @Override
     public Enumeration<URL> findResources(String name) throws IOException {
+        if (Databases.hides(name)) {
+            return Collections.emptyEnumeration();
+        }
         List<URL> all = Collections.list(super.findResources(name));
         test.map(loader -> loader.findResource(name)).ifPresent(all::addFirst);
         return Collections.enumeration(all);

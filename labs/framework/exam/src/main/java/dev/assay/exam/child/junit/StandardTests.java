@@ -106,6 +106,9 @@ public final class StandardTests {
 
     /** What the finished test has left that could disturb the next one. */
     private Optional<String> leftover(JUnitTests junit) throws InterruptedException {
+        if (!Databases.closeAll()) {
+            return Optional.of("a database open");
+        }
         if (!hasSpareDescriptors(SPARE_DESCRIPTORS) || !StandardDescriptors.areOpen()) {
             return Optional.of("many files open, or a standard stream closed");
         }

@@ -11,20 +11,32 @@ import java.lang.constant.ConstantDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Map;
 import java.util.Set;
 
-/** Redirects a student's calls of {@code ResourceBundle.getBundle} to a substitute that loads no classes. */
-record BundleCalls(Set<Target> targets) implements CodeTransform {
+/** Redirects a student's calls of {@code ResourceBundle.getBundle} and {@code Class.forName} to substitutes that load no classes of the student's choice. */
+record LoadingCalls(Set<Target> targets) implements CodeTransform {
     private static final String BUNDLE = "java.util.ResourceBundle";
-    private static final String NAME = "getBundle";
-    private static final ClassDesc SUBSTITUTE = ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "PropertyBundles");
+    private static final String CLASS = "java.lang.Class";
+
+    /** By the name of the method. */
+    private static final Map<String, ClassDesc> SUBSTITUTES = Map.of(
+            "getBundle", ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "PropertyBundles"),
+            "forName", ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "DriverClasses"));
 
     /** How a class names the method. The owner can be a subclass of {@code ResourceBundle}. */
-    record Target(ClassDesc owner, MethodTypeDesc type) {}
+    record Target(ClassDesc owner, String name, MethodTypeDesc type) {}
 
-    /** A lab that allows the whole class, and so its {@code Control}, keeps the JDK's method. */
-    static boolean mustRedirect(String declaringClass, String method, AllowList allowed) {
-        return declaringClass.equals(BUNDLE) && method.equals(NAME) && !allowed.admits(BUNDLE + "$Control");
+    /** A lab that allows the whole class keeps the JDK's method. */
+    static boolean mustRedirect(String declaringClass, String method, MethodTypeDesc type, AllowList allowed) {
+        return switch (declaringClass) {
+            case BUNDLE -> method.equals("getBundle") && !allowed.admits(BUNDLE + "$Control");
+            case CLASS ->
+                method.equals("forName")
+                        && allowed.admits(CLASS, method, type)
+                        && !allowed.admits(CLASS, "getDeclaredMethod");
+            default -> false;
+        };
     }
 
     @Override
@@ -32,7 +44,7 @@ record BundleCalls(Set<Target> targets) implements CodeTransform {
         switch (element) {
             case InvokeInstruction call
             when isTarget(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
-                code.invokestatic(SUBSTITUTE, NAME, call.typeSymbol());
+                code.invokestatic(SUBSTITUTES.get(call.name().stringValue()), call.name().stringValue(), call.typeSymbol());
             case InvokeDynamicInstruction site ->
                 code.invokedynamic(site.invokedynamic()
                         .asSymbol()
@@ -46,11 +58,11 @@ record BundleCalls(Set<Target> targets) implements CodeTransform {
     private ConstantDesc redirect(ConstantDesc argument) {
         return argument instanceof DirectMethodHandleDesc handle
                         && isTarget(handle.owner(), handle.methodName(), handle.invocationType())
-                ? MethodHandleDesc.ofMethod(handle.kind(), SUBSTITUTE, NAME, handle.invocationType())
+                ? MethodHandleDesc.ofMethod(handle.kind(), SUBSTITUTES.get(handle.methodName()), handle.methodName(), handle.invocationType())
                 : argument;
     }
 
     private boolean isTarget(ClassDesc owner, String name, MethodTypeDesc type) {
-        return name.equals(NAME) && targets.contains(new Target(owner, type));
+        return targets.contains(new Target(owner, name, type));
     }
 }

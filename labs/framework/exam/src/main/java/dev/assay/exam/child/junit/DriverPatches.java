@@ -1,0 +1,91 @@
+package dev.assay.exam.child.junit;
+
+import dev.assay.exam.protocol.EmbeddedDatabase;
+import dev.assay.exam.protocol.EmbeddedDatabase.Route;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Changes a few methods of a database's driver as it is loaded, so that they first call {@link Databases}. */
+final class DriverPatches {
+    private static final ClassDesc HOOKS = ClassDesc.of(Databases.class.getName());
+    private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
+    private static final String NATIVE_SQLITE = "org/sqlite/core/NativeDB";
+
+    private DriverPatches() {}
+
+    /** The class with this internal name, patched; empty if it needs no patch. */
+    static Optional<byte[]> appliedTo(String name, byte[] classFile, boolean allowsRoutines) {
+        List<Route> routes = Stream.of(EmbeddedDatabase.values())
+                .flatMap(database -> database.routes().stream())
+                .filter(route -> !allowsRoutines && route.type().equals(name))
+                .toList();
+        if (routes.isEmpty() && !name.equals(NATIVE_SQLITE)) {
+            return Optional.empty();
+        }
+        // No branch is added, so the stack maps remain valid.
+        ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+        return Optional.of(files.transformClass(files.parse(classFile), (type, element) -> {
+            if (!(element instanceof MethodModel method)) {
+                type.with(element);
+                return;
+            }
+            boolean isDisabled = routes.stream().anyMatch(route -> route.matches(method));
+            if (isDisabled && method.code().isEmpty()) {
+                // Every connection to SQLite calls this native method, and 0 reports success. Extensions stay off.
+                int flags = method.flags().flagsMask() & ~ClassFile.ACC_NATIVE;
+                type.withMethodBody(
+                        method.methodName(), method.methodType(), flags, code -> code.iconst_0().ireturn());
+                return;
+            }
+            Optional<Consumer<CodeBuilder>> call = isDisabled ? Optional.of(refusal(method)) : report(name, method);
+            if (call.isEmpty()) {
+                type.with(method);
+                return;
+            }
+            type.transformMethod(method, (target, part) -> {
+                if (part instanceof CodeAttribute body) {
+                    target.withCode(code -> {
+                        call.get().accept(code);
+                        body.forEach(code);
+                        body.findAttribute(Attributes.stackMapTable()).ifPresent(code::with);
+                    });
+                } else {
+                    target.with(part);
+                }
+            });
+        }));
+    }
+
+    private static Consumer<CodeBuilder> refusal(MethodModel method) {
+        return method.methodName().equalsString("loadUserClass")
+                ? code -> code.aload(0).invokestatic(HOOKS, "loadsClass", OF_OBJECT)
+                : code -> code.invokestatic(HOOKS, "refuse", ConstantDescs.MTD_void);
+    }
+
+    /** SQLite opens files in native code, where the {@link HiddenGuard} would not notice. */
+    private static Optional<Consumer<CodeBuilder>> report(String type, MethodModel method) {
+        if (!type.equals(NATIVE_SQLITE) || method.code().isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (method.methodName().stringValue()) {
+            case "_open" ->
+                Optional.of(code -> code.aload(1)
+                        .invokestatic(HOOKS, "opens", OF_OBJECT)
+                        .aload(0)
+                        .invokestatic(HOOKS, "connects", OF_OBJECT));
+            case "backup", "restore" -> Optional.of(code -> code.aload(2).invokestatic(HOOKS, "opens", OF_OBJECT));
+            case "prepare", "_exec" -> Optional.of(code -> code.aload(1).invokestatic(HOOKS, "runs", OF_OBJECT));
+            default -> Optional.empty();
+        };
+    }
+}
