@@ -43,7 +43,7 @@ public final class GraderResources {
     GraderResources(Installation installation, AotCaches caches, Compiler compiler, Examiner examiner) {
         this.installation = installation;
         this.caches = caches;
-        this.compiler = compiler;
+        this.compiler = compiler.confinedBy(examiner.tools());
         this.examiner = examiner;
         this.builder = new SubmissionBuilder(installation, compiler);
         this.checkstyle = new CheckstyleRun(examiner.tools(), caches);
@@ -53,7 +53,7 @@ public final class GraderResources {
 
     /** Builds the missing start-up caches of the compiler and the lab's test process, unless they are postponed. */
     public void buildCaches(Lab lab) {
-        compiler.cacheUse();
+        compiler.buildCaches(lab);
         examiner.cacheUse(lab);
         lab.manifest().checkstyle().ifPresent(_ -> checkstyle.cacheUse(lab));
     }
@@ -80,7 +80,7 @@ public final class GraderResources {
     synchronized void warmUp(Lab lab) {
         latestLab = Optional.of(lab);
         if (warmUps.isEmpty()) {
-            warmUps.add(inBackground("starting the compiler", compiler::getReady));
+            warmUps.add(inBackground("starting the compiler", () -> compiler.getReady(lab)));
             warmUps.add(inBackground("testing the sandbox", examiner::sandboxStatus));
             warmUps.add(inBackground("reading the contract", () -> builder.reference(lab)));
         }

@@ -12,6 +12,7 @@ import dev.assay.grader.input.intake.Rejected;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.sandbox.examine.PlayChild;
+import dev.assay.grader.sandbox.examine.ToolSandbox;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ public final class PlayRunners implements AutoCloseable {
     public PlayRunners(Installation installation, Consumer<String> announce) {
         AotCaches caches = AotCaches.postponedIn(installation.cache(), announce);
         this.installation = installation;
-        this.compiler = new Compiler(caches);
+        this.compiler = new Compiler(caches).confinedBy(ToolSandbox.forCompiler());
         this.children = new PlayChild.Factory(installation, caches, announce);
     }
 

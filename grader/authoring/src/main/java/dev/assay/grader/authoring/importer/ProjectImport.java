@@ -326,7 +326,7 @@ public final class ProjectImport {
         JUnitBuild build = build(sources, release);
         ofCompiler.forEach(notes::addCause);
         if (skipsFailing && !ofProcessors.isEmpty()) {
-            notes.add("Assay runs no annotation processors, so any test that needs one is skipped.");
+            notes.add("Assay runs no annotation processors other than Lombok, so any test that needs one is skipped.");
         }
         JUnitSources lab = usable(
                 libraries.withMainLibraries(sources, build),

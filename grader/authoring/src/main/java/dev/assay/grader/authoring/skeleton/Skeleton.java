@@ -147,6 +147,10 @@ public final class Skeleton {
                 }
             });
             files.put("README.md", filled("junit-README.md.template", manifest, layout));
+            Path lombokConfig = LabTools.files(LabTools.of(installation.labFolders().lab(labId))).get(LabTools.LOMBOK_CONFIG);
+            if (lombokConfig != null) {
+                files.put(LabTools.LOMBOK_CONFIG, Files.readString(lombokConfig).replace("\r\n", "\n"));
+            }
         }
         return files;
     }
@@ -213,6 +217,9 @@ public final class Skeleton {
                 .replace("release>25<", "release>%d<".formatted(release == 0 ? JUnitSetup.MAX_RELEASE : release));
         if (!junit.isEmpty()) {
             pom = TestDependencies.withJUnit(pom, junit.getFirst());
+        }
+        for (Path jar : LabTools.of(lab)) {
+            pom = LabTools.isLombok(jar) ? TestDependencies.withLombok(pom, jar, end) : pom;
         }
         return TestDependencies.withSettings(pom, lab.manifest().setup().project());
     }

@@ -90,6 +90,20 @@ final class TestDependencies {
         return pom.replaceFirst("(junit-bom</artifactId>\\s*<version>)[^<]*", "$1" + version(jar));
     }
 
+    /** A project's pom with this Lombok as its only processor. The dependency goes before the text {@code end}. */
+    static String withLombok(String pom, Path jar, String end) {
+        String processor = """
+                <annotationProcessorPaths>
+                            <path>
+                              <groupId>org.projectlombok</groupId>
+                              <artifactId>lombok</artifactId>
+                              <version>%s</version>
+                            </path>
+                          </annotationProcessorPaths>""".formatted(version(jar));
+        return pom.replace("<proc>none</proc>", processor)
+                .replace(end, DEPENDENCY.formatted("org.projectlombok", "lombok", version(jar), "<scope>provided</scope>") + end);
+    }
+
     private static String version(Path jar) {
         return stem(jar).split("-(?=\\d)", 2)[1];
     }

@@ -132,7 +132,7 @@ final class ClassScan {
         reservedName(model, mayLookNested).ifPresent(this::refuseName);
         for (FieldModel field : model.fields()) {
             line = 0;
-            if (forbidsName(field.fieldName().stringValue(), field.flags().flagsMask())) {
+            if (!isOfBuilder(field.fieldName().stringValue()) && forbidsName(field.fieldName().stringValue(), field.flags().flagsMask())) {
                 traps.remove(field);
             }
             declared(field.fieldTypeSymbol());
@@ -247,6 +247,11 @@ final class ClassScan {
             forbid(Refusal.Rule.UNLISTED, RESERVED_NAME.formatted(member), "a name without a dollar sign");
         }
         return isReserved;
+    }
+
+    /** Lombok's builders add such fields. Only generated methods have these prefixes, so a field cannot pose as one. */
+    private static boolean isOfBuilder(String field) {
+        return field.indexOf('$') > 0 && field.matches("(paid|lambda|access)\\$(key|value|set)");
     }
 
     private void refuseName(String name) {
@@ -524,7 +529,9 @@ final class ClassScan {
             Optional<MethodTypeDesc> type) {
         boolean isAdmitted = declared.isEmpty() ? world.isLinkedLater(ownerName) : switch (declared.get().origin()) {
             case STUDENT -> {
-                forbidsName(name, declared.get().flags());
+                if (type.isPresent() || !isOfBuilder(name)) {
+                    forbidsName(name, declared.get().flags());
+                }
                 if (name.equals("<init>")) {
                     inherits(ownerName, supertypes::ofInstances);
                 }

@@ -133,6 +133,11 @@ public final class AotCaches {
                 : Optional.empty();
     }
 
+    /** Where the caches are; empty if there never are any. */
+    public Optional<Path> folder() {
+        return folder;
+    }
+
     /** Whether a missing cache is built when it is requested. */
     public boolean buildsMissing() {
         return folder.isPresent() && !postpones;

@@ -11,6 +11,7 @@ import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.JUnitSettings;
 import dev.assay.grader.input.lab.JUnitSetup;
 import dev.assay.grader.input.lab.Lab;
@@ -18,6 +19,7 @@ import dev.assay.grader.input.lab.LabManifest;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +64,8 @@ public final class Compiler implements AutoCloseable {
     private final AotCaches caches;
     private final CompilerPool pool;
     private Worker worker;
+    private LombokCompiler withLombok;
+    private volatile Optional<CompilerProcess.Confinement> confinement = Optional.empty();
 
     /** A compiler with the standard backstop of 60 s of processor time, whose process is started without a cache. */
     public Compiler() {
@@ -85,6 +89,45 @@ public final class Compiler implements AutoCloseable {
         this.pool = pool;
         this.backstop = backstop;
         this.caches = caches;
+    }
+
+    /** Sets how the process for labs with Lombok is started. Without that, this compiler refuses such labs. */
+    public Compiler confinedBy(CompilerProcess.Confinement sandbox) {
+        confinement = Optional.of(sandbox);
+        return this;
+    }
+
+    /** Starts the process that compiles this lab's submissions. What goes wrong, compiling will say. */
+    public synchronized void getReady(Lab lab) {
+        try {
+            Optional<Path> lombok = lombokIn(LabTools.of(lab).stream());
+            if (lombok.isEmpty()) {
+                getReady();
+            } else {
+                startWithLombok(lombok.get(), true);
+            }
+        } catch (IOException | InvalidLab e) {
+            // The first submission tries again, and reports the problem.
+            endProcess();
+        }
+    }
+
+    /** Builds the start-up caches for a lab's submissions, unless they exist or are postponed. */
+    public void buildCaches(Lab lab) {
+        cacheUse();
+        lombokIn(LabTools.of(lab).stream()).ifPresent(lombok -> LombokCompiler.prepare(lombok, START, caches));
+    }
+
+    private static Optional<Path> lombokIn(Stream<Path> jars) {
+        return jars.filter(LabTools::isLombok).findFirst();
+    }
+
+    private void startWithLombok(Path lombok, boolean usesCache) throws IOException {
+        if (withLombok == null) {
+            CompilerProcess.Confinement sandbox =
+                    confinement.orElseThrow(() -> new IllegalStateException("this compiler has no sandbox for Lombok"));
+            withLombok = new LombokCompiler(lombok, START, sandbox, caches, usesCache);
+        }
     }
 
     /**
@@ -227,13 +270,19 @@ public final class Compiler implements AutoCloseable {
     }
 
     private synchronized Compiled compile(CompilerProtocol.Order order, List<Diagnostic> notes) {
+        Optional<Path> lombok = lombokIn(order.classPath().stream().map(Path::of));
         for (boolean isSecondTry = false; ; isSecondTry = true) {
+            Worker used = null;
             try {
-                if (worker == null) {
-                    // What is tried again is tried without anything that could be to blame.
+                // What is tried again is tried without anything that could be to blame.
+                if (lombok.isPresent()) {
+                    startWithLombok(lombok.get(), !isSecondTry);
+                } else if (worker == null) {
                     worker = isSecondTry ? new Worker(start(List.of())) : idleOrNewWorker();
                 }
-                CompilerProtocol.Answer answer = worker.compile(order, backstop).with(notes);
+                used = lombok.isPresent() ? withLombok.worker : worker;
+                CompilerProtocol.Order sent = lombok.isPresent() ? withLombok.prepared(order, lombok.get()) : order;
+                CompilerProtocol.Answer answer = used.compile(sent, backstop).with(notes);
                 return switch (answer.end()) {
                     case CLASSES -> classes(answer);
                     case ERRORS -> new Compiled.Diagnostics(answer.diagnostics());
@@ -243,7 +292,7 @@ public final class Compiler implements AutoCloseable {
                     }
                 };
             } catch (IOException e) {
-                boolean wasKilled = worker != null && worker.wasKilled();
+                boolean wasKilled = used != null && used.wasKilled();
                 endProcess();
                 if (wasKilled) {
                     return new Compiled.Diagnostics(List.of(TOO_MUCH_TIME));
@@ -268,23 +317,71 @@ public final class Compiler implements AutoCloseable {
     /** Ends the process, or returns it to this compiler's pool. The next submission gets another. */
     @Override
     public synchronized void close() {
+        endLombok();
         if (worker != null) {
             pool.release(worker);
             worker = null;
         }
     }
 
+    private void endLombok() {
+        if (withLombok != null) {
+            withLombok.close();
+            withLombok = null;
+        }
+    }
+
     private void endProcess() {
+        endLombok();
         if (worker != null) {
             worker.close();
             worker = null;
         }
     }
 
-    private static Process start(List<String> moreFlags) throws IOException {
+    private static CompilerProcess start(List<String> moreFlags) throws IOException {
         List<String> command = START.command(moreFlags);
         ProcessBuilder java = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-        return ChildEnvironment.JVM.applyTo(java).start();
+        return new Unconfined(ChildEnvironment.JVM.applyTo(java).start());
+    }
+
+    /** A process that runs only javac, which runs no other code. */
+    private record Unconfined(Process process) implements CompilerProcess {
+        @Override
+        public OutputStream orders() {
+            return process.getOutputStream();
+        }
+
+        @Override
+        public InputStream answers() {
+            return process.getInputStream();
+        }
+
+        @Override
+        public Optional<Duration> cpuTime() {
+            return process.info().totalCpuDuration();
+        }
+
+        @Override
+        public boolean isAlive() {
+            return process.isAlive();
+        }
+
+        @Override
+        public void kill() {
+            process.destroyForcibly();
+        }
+
+        @Override
+        public void close() {
+            // Tools such as `time` count a process's CPU time only if its parent has waited for it.
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** The jars of the compiler process. */
+    public static List<Path> jars() {
+        return START.classPath();
     }
 
     /** The jar or folder that a class is loaded from. */
@@ -298,13 +395,13 @@ public final class Compiler implements AutoCloseable {
 
     /** The process, and what is needed to talk to it and to end it. */
     static final class Worker implements AutoCloseable {
-        private final Process process;
+        private final CompilerProcess process;
         private final InputStream answers;
         private final AtomicBoolean killed = new AtomicBoolean();
 
-        Worker(Process process) {
+        Worker(CompilerProcess process) {
             this.process = process;
-            this.answers = new BufferedInputStream(process.getInputStream());
+            this.answers = new BufferedInputStream(process.answers());
         }
 
         CompilerProtocol.Answer compile(CompilerProtocol.Order order, Duration backstop) throws IOException {
@@ -316,7 +413,7 @@ public final class Compiler implements AutoCloseable {
                 }
             });
             try {
-                CompilerProtocol.write(process.getOutputStream(), order);
+                CompilerProtocol.write(process.orders(), order);
                 return CompilerProtocol.readAnswer(answers);
             } finally {
                 watch.interrupt();
@@ -329,19 +426,19 @@ public final class Compiler implements AutoCloseable {
          */
         private void watch(Duration backstop) throws InterruptedException {
             long begin = System.nanoTime();
-            Optional<Duration> before = process.info().totalCpuDuration();
+            Optional<Duration> before = process.cpuTime();
             while (System.nanoTime() - begin < MOST_WAITING * backstop.toNanos()) {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
                 // Where the system reports no CPU time, the clock has to do. A process that has died is not at fault.
                 Duration used = before.isEmpty()
                         ? Duration.ofNanos(System.nanoTime() - begin)
-                        : process.info().totalCpuDuration().orElse(Duration.ZERO).minus(before.get());
+                        : process.cpuTime().orElse(Duration.ZERO).minus(before.get());
                 if (process.isAlive() && used.compareTo(backstop) > 0) {
                     killed.set(true);
                     break;
                 }
             }
-            process.destroyForcibly();
+            process.kill();
         }
 
         boolean wasKilled() {
@@ -350,8 +447,7 @@ public final class Compiler implements AutoCloseable {
 
         @Override
         public void close() {
-            // Tools such as `time` count a process's CPU time only if its parent has waited for it.
-            process.destroyForcibly().onExit().join();
+            process.close();
         }
     }
 }

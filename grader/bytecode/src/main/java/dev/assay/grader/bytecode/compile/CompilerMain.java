@@ -62,8 +62,8 @@ final class CompilerMain {
             Pattern.compile("(java|javax|jdk|sun|com\\.sun|dev\\.assay|org\\.junit)(\\..*)?");
 
     private static final List<String> OPTIONS = List.of(
-            // No annotation processors, and no sources or classes but those that are handed over.
-            "-proc:none", "-implicit:none",
+            // No sources or classes but those that are handed over.
+            "-implicit:none",
             // Line numbers and names of variables: the former for messages, the latter for debuggers.
             "-g",
             // Tests and libraries may read the names of parameters.
@@ -241,6 +241,7 @@ final class CompilerMain {
                     // Null would be standard error.
                     new PrintWriter(Writer.nullWriter()), files, said, options, null, sources);
             task.setLocale(Locale.ENGLISH);
+            LombokProcessor.addTo(task, order);
             List<CompilerProtocol.ClassFile> classes = List.of();
             Predicate<String> isClass = name -> task.getElements().getTypeElement(name) != null;
             try {
@@ -306,6 +307,7 @@ final class CompilerMain {
     /** Reading all modules of the JDK costs as much as compiling a file. Parts that fail are compiled again, whole. */
     private static List<String> options(CompilerProtocol.Order order) {
         List<String> options = new ArrayList<>(OPTIONS);
+        options.add(LombokProcessor.option(order));
         if (!order.compiled().isEmpty()) {
             options.add(BASE_MODULE_ONLY);
         }

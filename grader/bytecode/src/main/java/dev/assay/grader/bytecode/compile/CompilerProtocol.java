@@ -34,10 +34,25 @@ final class CompilerProtocol {
      * @param isLab whether the files are a lab's own sources rather than a submission
      * @param testedClasses for a submission to a JUnit lab, the classes that students write; otherwise empty
      * @param release the Java release to try if the sources do not compile as the current one; 0 for none
+     * @param lombokConfig the lab's settings for Lombok; empty to compile without it
      */
     record Order(
             List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
-            Map<String, byte[]> compiled, boolean isLab, List<String> testedClasses, int release) {
+            Map<String, byte[]> compiled, boolean isLab, List<String> testedClasses, int release,
+            Optional<String> lombokConfig) {
+
+        /** An order without Lombok. */
+        Order(
+                List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
+                Map<String, byte[]> compiled, boolean isLab, List<String> testedClasses, int release) {
+            this(classPath, studentPackage, entry, solution, files, compiled, isLab, testedClasses, release, Optional.empty());
+        }
+
+        /** The same with other jars, and with Lombok. */
+        Order withLombok(List<String> jars, String config) {
+            return new Order(
+                    jars, studentPackage, entry, solution, files, compiled, isLab, testedClasses, release, Optional.of(config));
+        }
         /** An order to compile a submission. */
         Order(
                 List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
@@ -53,7 +68,8 @@ final class CompilerProtocol {
         Order without(Set<String> paths) {
             List<SourceFile> others =
                     files.stream().filter(file -> !paths.contains(file.path())).toList();
-            return new Order(classPath, studentPackage, entry, solution, others, compiled, isLab, testedClasses, release);
+            return new Order(
+                    classPath, studentPackage, entry, solution, others, compiled, isLab, testedClasses, release, lombokConfig);
         }
     }
 
@@ -109,6 +125,10 @@ final class CompilerProtocol {
             writeText(data, name);
         }
         data.writeInt(order.release());
+        data.writeBoolean(order.lombokConfig().isPresent());
+        if (order.lombokConfig().isPresent()) {
+            writeText(data, order.lombokConfig().get());
+        }
         send(out, frame);
     }
 
@@ -138,8 +158,10 @@ final class CompilerProtocol {
         for (int left = data.readInt(); left > 0; left--) {
             testedClasses.add(readText(data));
         }
-        return Optional.of(
-                new Order(classPath, studentPackage, entry, solution, files, compiled, isLab, testedClasses, data.readInt()));
+        int release = data.readInt();
+        Optional<String> lombokConfig = data.readBoolean() ? Optional.of(readText(data)) : Optional.empty();
+        return Optional.of(new Order(
+                classPath, studentPackage, entry, solution, files, compiled, isLab, testedClasses, release, lombokConfig));
     }
 
     static void write(OutputStream out, Answer answer) throws IOException {

@@ -18,13 +18,21 @@ final class CompilerTraining {
     private CompilerTraining() {}
 
     static void with(Process process) throws IOException {
-        CompilerProtocol.Order order = new CompilerProtocol.Order(
+        with(process, new CompilerProtocol.Order(
                 List.of(Compiler.locationOf(CompilerMain.class).toString()),
                 PACKAGE,
                 PACKAGE + ".Entry",
                 PACKAGE + ".Solution",
-                List.of(SourceFile.of(PACKAGE + "/Entry.java", Resources.text(CompilerTraining.class, SOURCE))),
-                Map.of());
+                List.of(source()),
+                Map.of()));
+    }
+
+    static SourceFile source() {
+        return SourceFile.of(PACKAGE + "/Entry.java", Resources.text(CompilerTraining.class, SOURCE));
+    }
+
+    /** Gives the process one order, and lets it end. */
+    static void with(Process process, CompilerProtocol.Order order) throws IOException {
         CompilerProtocol.write(process.getOutputStream(), order);
         CompilerProtocol.Answer answer = CompilerProtocol.readAnswer(new BufferedInputStream(process.getInputStream()));
         if (answer.end() != CompilerProtocol.End.CLASSES) {

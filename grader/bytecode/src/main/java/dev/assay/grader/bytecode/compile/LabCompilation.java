@@ -1,5 +1,6 @@
 package dev.assay.grader.bytecode.compile;
 
+import com.sun.source.util.JavacTask;
 import dev.assay.grader.input.intake.Diagnostic;
 import java.io.IOException;
 import java.io.Writer;
@@ -17,7 +18,7 @@ final class LabCompilation {
     private static final int MAX_ERRORS = 10;
 
     private static final List<String> OPTIONS =
-            List.of("-proc:none", "-implicit:none", "-g", "-parameters", "-nowarn", "-Xmaxerrs", "" + MAX_ERRORS);
+            List.of("-implicit:none", "-g", "-parameters", "-nowarn", "-Xmaxerrs", "" + MAX_ERRORS);
 
     private LabCompilation() {}
 
@@ -38,13 +39,15 @@ final class LabCompilation {
             List<MemoryFiles.Source> sources =
                     order.files().stream().map(MemoryFiles.Source::new).toList();
             List<String> options = new ArrayList<>(OPTIONS);
+            options.add(LombokProcessor.option(order));
             options.addAll(more);
             if (!order.compiled().isEmpty()) {
                 // The tests of a JUnit lab are metered, and only this form of concatenation can be counted.
                 options.add("-XDstringConcat=inline");
             }
-            if (javac.getTask(Writer.nullWriter(), files, messages, options, null, sources)
-                    .call()) {
+            JavacTask task = (JavacTask) javac.getTask(Writer.nullWriter(), files, messages, options, null, sources);
+            LombokProcessor.addTo(task, order);
+            if (task.call()) {
                 return new CompilerProtocol.Answer(CompilerProtocol.End.CLASSES, List.of(), files.classes());
             }
             List<Diagnostic> errors = messages.getDiagnostics().stream()

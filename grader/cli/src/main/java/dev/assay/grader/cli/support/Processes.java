@@ -5,6 +5,7 @@ import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.sandbox.examine.Examiner;
 import dev.assay.grader.sandbox.examine.TestProcessPool;
+import dev.assay.grader.sandbox.examine.ToolSandbox;
 import java.util.Optional;
 
 /**
@@ -21,7 +22,7 @@ public record Processes(CompilerPool compilers, Optional<TestProcessPool> testPr
 
     /** A compiler that the caller must close. */
     public Compiler compiler(AotCaches caches) {
-        return compilers.compiler(caches);
+        return compilers.compiler(caches).confinedBy(ToolSandbox.forCompiler());
     }
 
     /** The examiner to use in place of a newly created one. */

@@ -159,8 +159,8 @@ final class JvmChildProcess implements ChildProcess {
     }
 
     /** Starts a child in an existing folder, which it may read. */
-    static JvmChildProcess startIn(Path folder, SandboxDetection sandbox, JvmStart start, CacheUse cache, ProcessLimits limits)
-            throws IOException {
+    static JvmChildProcess startIn(Path folder, SandboxDetection sandbox, JvmStart start, CacheUse cache, ProcessLimits limits,
+            Runnable cleanUp) throws IOException {
         Optional<Path> file = cache.file().filter(Files::isReadable);
         List<String> command = start.command(file.isPresent() ? cache.flags() : List.of());
         List<Path> readable = new ArrayList<>(start.classPath());
@@ -168,7 +168,7 @@ final class JvmChildProcess implements ChildProcess {
         Optional<Sandbox> isolation = sandbox.isolation();
         return new JvmChildProcess(isolation.isPresent()
                 ? isolation.get().startIn(folder, command, readable, limits)
-                : startUnwalled(folder, command), () -> {});
+                : startUnwalled(folder, command), cleanUp);
     }
 
     private static void delete(Path folder, Optional<Sandbox> isolation) {

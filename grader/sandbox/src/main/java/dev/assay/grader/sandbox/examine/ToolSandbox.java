@@ -2,7 +2,10 @@ package dev.assay.grader.sandbox.examine;
 
 import dev.assay.grader.bytecode.aot.CacheUse;
 import dev.assay.grader.bytecode.aot.JvmStart;
+import dev.assay.grader.bytecode.compile.Compiler;
+import dev.assay.grader.bytecode.compile.CompilerProcess;
 import dev.assay.grader.input.intake.PrintableText;
+import dev.assay.grader.input.io.Folders;
 import dev.assay.grader.sandbox.isolate.ProcessLimits;
 import dev.assay.grader.sandbox.isolate.SandboxLayer;
 import java.io.IOException;
@@ -13,10 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs a Java tool that reads a submission, confined like a test process. It can read its jars and one folder. */
-public final class ToolSandbox {
+public final class ToolSandbox implements CompilerProcess.Confinement {
     private final SandboxDetection sandbox;
 
     ToolSandbox(SandboxDetection sandbox) {
@@ -26,6 +30,11 @@ public final class ToolSandbox {
     /** A sandbox for tools with these jars. {@link Examiner#tools} saves probing the machine a second time. */
     public static ToolSandbox around(List<Path> jars) {
         return new ToolSandbox(SandboxDetection.around(() -> jars));
+    }
+
+    /** A sandbox for the compiler. The machine is probed only when a process is first started. */
+    public static ToolSandbox forCompiler() {
+        return new ToolSandbox(SandboxDetection.around(Compiler::jars));
     }
 
     /**
@@ -64,7 +73,7 @@ public final class ToolSandbox {
         }
         ProcessLimits confined =
                 ProcessLimits.STANDARD.withCpuSeconds(limits.cpuTime().toSeconds());
-        try (JvmChildProcess tool = JvmChildProcess.startIn(folder, sandbox, start, cache, confined);
+        try (JvmChildProcess tool = JvmChildProcess.startIn(folder, sandbox, start, cache, confined, () -> {});
                 SilenceTimeout timeout = new SilenceTimeout(limits.timeout(), limits.timeout(), tool::kill)) {
             try {
                 return conversation.with(tool.orders(), tool.answers());
@@ -77,6 +86,58 @@ public final class ToolSandbox {
                         PrintableText.line(tool.errors().lines().findFirst().orElse(""), 300);
                 throw new Stopped("it " + fate + (error.isEmpty() ? "" : " (" + error + ")"), e);
             }
+        }
+    }
+
+    @Override
+    public CompilerProcess.Confined start(JvmStart start, CacheUse cache) throws IOException {
+        Path parent = Files.createTempDirectory(JvmChildProcess.folderPrefix()).toRealPath();
+        try {
+            Path folder = Files.createTempDirectory(parent, "jars");
+            if (sandbox.sandboxStatus().layersOn().contains(SandboxLayer.USER)) {
+                openToOthers(folder);
+            }
+            JvmChildProcess child = JvmChildProcess.startIn(
+                    folder, sandbox, start, cache, ProcessLimits.STANDARD, () -> Folders.delete(parent));
+            return new CompilerProcess.Confined(new ConfinedCompiler(child, System.nanoTime()), folder);
+        } catch (IOException e) {
+            Folders.delete(parent);
+            throw e;
+        }
+    }
+
+    private record ConfinedCompiler(JvmChildProcess child, long startNanos) implements CompilerProcess {
+        /** The child finds its JVM when it is first asked for the CPU time, and Bubblewrap needs a moment to start it. */
+        private static final Duration LAUNCH = Duration.ofSeconds(2);
+
+        @Override
+        public OutputStream orders() {
+            return child.orders();
+        }
+
+        @Override
+        public InputStream answers() {
+            return child.answers();
+        }
+
+        @Override
+        public Optional<Duration> cpuTime() {
+            return System.nanoTime() - startNanos < LAUNCH.toNanos() ? Optional.of(Duration.ZERO) : child.cpuTime();
+        }
+
+        @Override
+        public boolean isAlive() {
+            return child.exitCode().isEmpty();
+        }
+
+        @Override
+        public void kill() {
+            child.kill();
+        }
+
+        @Override
+        public void close() {
+            child.close();
         }
     }
 

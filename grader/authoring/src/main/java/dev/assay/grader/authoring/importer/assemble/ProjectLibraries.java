@@ -7,6 +7,7 @@ import dev.assay.grader.authoring.importer.description.ProjectDescription;
 import dev.assay.grader.authoring.importer.files.FileTree;
 import dev.assay.grader.authoring.importer.files.JavaFile;
 import dev.assay.grader.authoring.importer.files.Notes;
+import dev.assay.grader.authoring.importer.libraries.LombokProject;
 import dev.assay.grader.authoring.importer.libraries.ProjectTools;
 import dev.assay.grader.authoring.importer.libraries.ReplacedLibraries;
 import dev.assay.grader.bytecode.compile.Compiler;
@@ -20,6 +21,7 @@ import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.ProjectSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,6 +70,14 @@ public final class ProjectLibraries {
         ProjectTools fetcher = new ProjectTools(program, scratch);
         Optional<Boolean> isJUnit6 = ProjectTools.declaresJUnit6(description, jars);
         List<Path> tools = new ArrayList<>(isJUnit6.orElse(false) ? fetcher.fetch(PinnedTools.JUNIT_6) : List.of());
+        if (LombokProject.isNeeded(description, sources)) {
+            String config = LombokProject.config(description);
+            tools.addAll(fetcher.fetch(PinnedTools.LOMBOK));
+            Files.writeString(tools.getLast().resolveSibling(LabTools.LOMBOK_CONFIG), config);
+            dependencies.removeIf(LombokProject::isLombok);
+            notes.add("The lab is compiled with Lombok %s. Submissions cannot change its settings."
+                    .formatted(PinnedTools.LOMBOK.version()));
+        }
         // The suite engine works only with its own release of JUnit.
         if (jars.removeIf(jar -> jar.getFileName().toString().matches("junit-platform-(suite|console)[a-z-]*6\\..*"))) {
             dependencies.add(new Coordinates("org.junit.platform", "junit-platform-suite", "6.0"));
@@ -80,6 +90,9 @@ public final class ProjectLibraries {
                 new MavenDependencies(program, scratch, description.settings(Field.REPOSITORIES), tools, notes);
         maven.resolve(dependencies, description.all(Field.MANAGED), description.all(Field.PLATFORMS))
                 .forEach(add);
+        if (tools.stream().anyMatch(LabTools::isLombok)) {
+            jars.removeIf(LombokProject::isLombok);
+        }
         for (Path file : jars) {
             // This refuses a jar that is too new, which the compiler would only call a bad class file.
             try (CourseJar jar = new CourseJar(file)) {

@@ -18,6 +18,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
+import dev.assay.grader.authoring.importer.libraries.LombokProject;
 import dev.assay.grader.bytecode.compile.ParsedSource;
 import dev.assay.grader.core.pack.JUnitSources.Source;
 import dev.assay.grader.input.io.JavaLexer;
@@ -228,7 +229,9 @@ final class Stubs {
                         && !(words(text).contains("sealed")
                                 && (type.getExtendsClause() != null
                                         || !type.getImplementsClause().isEmpty()));
-            case VariableTree field -> field.getModifiers().getFlags().contains(Modifier.PRIVATE);
+            // Lombok makes constructors and accessors of the fields.
+            case VariableTree field ->
+                field.getModifiers().getFlags().contains(Modifier.PRIVATE) && !LombokProject.isUsedIn(text);
             case MethodTree method ->
                 !isConstructor(method) && method.getModifiers().getFlags().contains(Modifier.PRIVATE);
             default -> member instanceof BlockTree;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Names what a project needs and Assay lacks, so that the instructor need not guess it from compiler errors. */
 public final class KnownLimits {
     static final Pattern GENERATOR = Pattern.compile(
-            "(?m)(^\\s*import\\s+(static\\s+)?|@)(lombok|com\\.google\\.auto\\.value|org\\.(mapstruct|immutables)|dagger)\\.");
+            "(?m)(^\\s*import\\s+(static\\s+)?|@)(com\\.google\\.auto\\.value|org\\.(mapstruct|immutables)|dagger)\\.");
 
     /** These are declared like processors, but only check the code. */
     private static final Pattern CHECKER = Pattern.compile("error_?prone|error-prone|nullaway|checkerframework");
@@ -44,7 +44,7 @@ public final class KnownLimits {
     }
 
     static String ofProcessor(List<String> names) {
-        return "Assay runs no annotation processors, such as Lombok, neither for the solution nor for submissions. The project uses one: %s\nReplace the annotations with the code that they generate. For Lombok, `java -jar lombok.jar delombok src -d OUT` does that."
+        return "Assay runs no annotation processors other than Lombok, neither for the solution nor for submissions. The project uses one: %s\nReplace the annotations with the code that they generate."
                 .formatted(Notes.list(names));
     }
 

@@ -73,11 +73,12 @@ class SourceReviewTest {
     }
 
     @Test
-    void onlyLombokThatTheTestsNeedIsRefused() {
-        String solution = "import lombok.Data;\n@Data class Calc {}";
-        assertRefused("delombok", lab(solution, "Calc calc;"));
+    void onlyAProcessorThatTheTestsNeedIsRefused() {
+        String solution = "import org.mapstruct.Mapper;\n@Mapper class Calc {}";
+        assertRefused("no annotation processors other than Lombok", lab(solution, "Calc calc;"));
         assertDoesNotThrow(() -> check(lab(solution, "")));
-        assertDoesNotThrow(() -> check(lab("/* @lombok.Data */ class Calc {}", "Calc calc;")));
+        assertDoesNotThrow(() -> check(lab("/* @org.mapstruct.Mapper */ class Calc {}", "Calc calc;")));
+        assertDoesNotThrow(() -> check(lab("import lombok.Data;\n@Data class Calc {}", "Calc calc;")));
     }
 
     @Test
