@@ -37,7 +37,9 @@ public final class OutputText {
         String text = output.text().isBlank() ? output.text() : output.text().stripTrailing();
         List<String> lines = lines(text);
         boolean isWhole = output.cutChars() == 0;
-        if (isWhole && lines.size() <= maxLines && lines.stream().mapToLong(String::length).sum() <= maxChars) {
+        if (isWhole
+                && lines.size() <= maxLines
+                && lines.stream().mapToLong(String::length).sum() <= maxChars) {
             return lines;
         }
         List<String> start = first(
@@ -64,7 +66,9 @@ public final class OutputText {
         int room = maxChars;
         for (String line : lines.subList(0, Math.min(lines.size(), maxLines))) {
             if (line.length() > room) {
-                return kept.isEmpty() ? List.of(line.substring(0, line.offsetByCodePoints(room + 1, -1)) + "...") : kept;
+                return kept.isEmpty()
+                        ? List.of(line.substring(0, line.offsetByCodePoints(room + 1, -1)) + "...")
+                        : kept;
             }
             kept.add(line);
             room -= line.length();

@@ -439,11 +439,15 @@ public final class ProjectImport {
         if (databases.isEmpty()) {
             return List.of();
         }
-        String titles = Notes.list(databases.stream().map(EmbeddedDatabase::title).toList());
+        String titles =
+                Notes.list(databases.stream().map(EmbeddedDatabase::title).toList());
         boolean isUpdate = !start.tests().isEmpty();
-        boolean keepsRuntime = isUpdate || (description.is(Field.SKIP_FAILING) && description.all(Field.ALLOW).isEmpty());
-        JUnitRuntime runtime =
-                description.one(Field.RUNTIME).orElse(keepsRuntime ? start.setup().runtime() : JUnitRuntime.STANDARD);
+        boolean keepsRuntime = isUpdate
+                || (description.is(Field.SKIP_FAILING)
+                        && description.all(Field.ALLOW).isEmpty());
+        JUnitRuntime runtime = description
+                .one(Field.RUNTIME)
+                .orElse(keepsRuntime ? start.setup().runtime() : JUnitRuntime.STANDARD);
         if (!Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(runtime)) || (isUpdate && !asked.usesDatabase())) {
             notes.addCause("The tests use %s. To give students JDBC, add --runtime standard --allow %s"
                     .formatted(titles, JUnitSetup.JDBC));

@@ -101,7 +101,10 @@ final class TestDependencies {
                             </path>
                           </annotationProcessorPaths>""".formatted(version(jar));
         return pom.replace("<proc>none</proc>", processor)
-                .replace(end, DEPENDENCY.formatted("org.projectlombok", "lombok", version(jar), "<scope>provided</scope>") + end);
+                .replace(
+                        end,
+                        DEPENDENCY.formatted("org.projectlombok", "lombok", version(jar), "<scope>provided</scope>")
+                                + end);
     }
 
     private static String version(Path jar) {

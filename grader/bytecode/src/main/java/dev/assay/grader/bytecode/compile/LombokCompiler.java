@@ -55,14 +55,18 @@ final class LombokCompiler implements AutoCloseable {
      *
      * @param usesCache false for a second attempt
      */
-    LombokCompiler(Path lombok, JvmStart plain, CompilerProcess.Confinement sandbox, AotCaches caches, boolean usesCache)
+    LombokCompiler(
+            Path lombok, JvmStart plain, CompilerProcess.Confinement sandbox, AotCaches caches, boolean usesCache)
             throws IOException {
         Optional<Path> shared = sharedJar(lombok, caches);
         ownCache = shared.isPresent() ? Optional.empty() : Optional.of(Files.createTempDirectory("assay-lombok-"));
         try {
             var _ = ownCache.map(temporary -> temporary.toFile().setExecutable(true, false));
             JvmStart start = start(
-                    plain, shared.isPresent() ? shared.get() : PinnedTools.shared(lombok, ownCache.get(), LombokCompiler::unpack));
+                    plain,
+                    shared.isPresent()
+                            ? shared.get()
+                            : PinnedTools.shared(lombok, ownCache.get(), LombokCompiler::unpack));
             CompilerProcess.Confined started = sandbox.start(
                     start, usesCache && shared.isPresent() ? cacheUse(start, caches) : CacheUse.none("not usable"));
             worker = new Compiler.Worker(started.process());
@@ -91,8 +95,10 @@ final class LombokCompiler implements AutoCloseable {
 
     private static JvmStart start(JvmStart plain, Path jar) {
         List<String> flags = new ArrayList<>(plain.flags());
-        OPENED_PACKAGES.forEach(name -> flags.add("--add-opens=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED"));
-        return new JvmStart(flags, Stream.concat(plain.classPath().stream(), Stream.of(jar)).toList(), plain.main());
+        OPENED_PACKAGES.forEach(
+                name -> flags.add("--add-opens=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED"));
+        return new JvmStart(
+                flags, Stream.concat(plain.classPath().stream(), Stream.of(jar)).toList(), plain.main());
     }
 
     private static CacheUse cacheUse(JvmStart start, AotCaches caches) {

@@ -49,7 +49,9 @@ final class LombokProcessor {
                 .invoke(null);
         Object file = fileType.getMethod("fromCharSequence", String.class, CharSequence.class, long.class)
                 .invoke(null, LabTools.LOMBOK_CONFIG, text, 0L);
-        Object parser = parserType.getConstructor(reporterType).newInstance(reporterType.getField("CONSOLE").get(null));
+        Object parser = parserType
+                .getConstructor(reporterType)
+                .newInstance(reporterType.getField("CONSOLE").get(null));
         Object source = Class.forName(SETTINGS + "SingleConfigurationSource")
                 .getMethod("parse", fileType, parserType)
                 .invoke(null, file, parser);

@@ -206,8 +206,9 @@ public record JUnitBuild(
                     .forEach(whole::add);
         }
         if (sources.setup().usesDatabase()) {
-            whole.addAll(libraries.providing(
-                    Stream.of(EmbeddedDatabase.values()).map(EmbeddedDatabase::driver).collect(Collectors.toSet())));
+            whole.addAll(libraries.providing(Stream.of(EmbeddedDatabase.values())
+                    .map(EmbeddedDatabase::driver)
+                    .collect(Collectors.toSet())));
         }
         List<Path> leaking = new ArrayList<>(libraries.providing(sources.testedClasses().stream()
                 .map(name -> name.replace('.', '/'))

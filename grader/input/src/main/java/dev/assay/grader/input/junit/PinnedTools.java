@@ -16,14 +16,40 @@ import java.util.Optional;
  */
 @SuppressWarnings("ImmutableEnumChecker") // The lists are never changed.
 public enum PinnedTools {
-    JUNIT_6("6.1.3", new Artifact("org.junit.jupiter", "junit-jupiter-api", "555d6cf20fa1710884dd01b86cc5785397ba73e21ada2d4b784f5f1a14dcafc4"),
-new Artifact("org.junit.jupiter", "junit-jupiter-engine", "414559e78bbfa3bdb2eab009ac3ab1e22369ac31117c270a0bd666da115c5c6c"),
-new Artifact("org.junit.jupiter", "junit-jupiter-params", "05c51cedba2c06a9770707391e006cee825876937dea580b94a265ce145d4939"),
-new Artifact("org.junit.platform", "junit-platform-commons", "a4774ae923c109544034aeae7c762cf017fbcdd1342403ba90e0921984b608c3"),
-new Artifact("org.junit.platform", "junit-platform-engine", "21ad7ad3a35beda16387979317be1833a72a71d812f9a66ee4b9a7bafb56334c"),
-new Artifact("org.junit.platform", "junit-platform-launcher", "1dec64b1fc0b7c47a11302aa5b4d37d8160c041b396e27067709ce775601a7b6"),
-new Artifact("org.junit.vintage", "junit-vintage-engine", "37a1e6ade75c09c5385c2830b7cda21c4b1f24a5f36ed7cd7397bc40f7dc71bc")),
-    LOMBOK("1.18.48", new Artifact("org.projectlombok", "lombok", "85477a4655ebb2c074a9099cfb749be454449fee564d4282610df1b85f7c508b"));
+    JUNIT_6(
+            "6.1.3",
+            new Artifact(
+                    "org.junit.jupiter",
+                    "junit-jupiter-api",
+                    "555d6cf20fa1710884dd01b86cc5785397ba73e21ada2d4b784f5f1a14dcafc4"),
+            new Artifact(
+                    "org.junit.jupiter",
+                    "junit-jupiter-engine",
+                    "414559e78bbfa3bdb2eab009ac3ab1e22369ac31117c270a0bd666da115c5c6c"),
+            new Artifact(
+                    "org.junit.jupiter",
+                    "junit-jupiter-params",
+                    "05c51cedba2c06a9770707391e006cee825876937dea580b94a265ce145d4939"),
+            new Artifact(
+                    "org.junit.platform",
+                    "junit-platform-commons",
+                    "a4774ae923c109544034aeae7c762cf017fbcdd1342403ba90e0921984b608c3"),
+            new Artifact(
+                    "org.junit.platform",
+                    "junit-platform-engine",
+                    "21ad7ad3a35beda16387979317be1833a72a71d812f9a66ee4b9a7bafb56334c"),
+            new Artifact(
+                    "org.junit.platform",
+                    "junit-platform-launcher",
+                    "1dec64b1fc0b7c47a11302aa5b4d37d8160c041b396e27067709ce775601a7b6"),
+            new Artifact(
+                    "org.junit.vintage",
+                    "junit-vintage-engine",
+                    "37a1e6ade75c09c5385c2830b7cda21c4b1f24a5f36ed7cd7397bc40f7dc71bc")),
+    LOMBOK(
+            "1.18.48",
+            new Artifact(
+                    "org.projectlombok", "lombok", "85477a4655ebb2c074a9099cfb749be454449fee564d4282610df1b85f7c508b"));
 
     /**
      * One jar in Maven Central.
@@ -57,7 +83,8 @@ new Artifact("org.junit.vintage", "junit-vintage-engine", "37a1e6ade75c09c5385c2
         String digest = Sha256.hex(Files.readAllBytes(jar));
         for (PinnedTools tool : values()) {
             for (Artifact one : tool.artifacts) {
-                if (jar.endsWith(one.name() + "-" + tool.version + ".jar") && one.sha256().equals(digest)) {
+                if (jar.endsWith(one.name() + "-" + tool.version + ".jar")
+                        && one.sha256().equals(digest)) {
                     return;
                 }
             }

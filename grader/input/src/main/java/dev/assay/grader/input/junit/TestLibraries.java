@@ -84,7 +84,10 @@ public final class TestLibraries {
                 .toList();
         // Lombok's classes exist only while sources are compiled.
         finder = new URLClassLoader(
-                classPath.stream().filter(jar -> !LabTools.isLombok(jar)).map(TestLibraries::url).toArray(URL[]::new),
+                classPath.stream()
+                        .filter(jar -> !LabTools.isLombok(jar))
+                        .map(TestLibraries::url)
+                        .toArray(URL[]::new),
                 ClassLoader.getPlatformClassLoader());
     }
 

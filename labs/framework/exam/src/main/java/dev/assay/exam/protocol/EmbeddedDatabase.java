@@ -38,7 +38,8 @@ public enum EmbeddedDatabase {
     public static final String ROUTINES_PROPERTY = "assay.databaseRoutines";
 
     /** What a disabled method says. */
-    public static final String DISABLED = "Java routines and serialized objects are switched off in this lab's database";
+    public static final String DISABLED =
+            "Java routines and serialized objects are switched off in this lab's database";
 
     /**
      * Methods that can run other code.

@@ -87,6 +87,7 @@ public final class TextTail {
     /** The text so far, without its middle if it is too long. */
     public Snapshot snapshot() {
         Snapshot end = new Snapshot(kept.toString(), cutChars).last(Integer.MAX_VALUE, maxChars);
-        return new Snapshot(end.text(), end.cutChars(), start.substring(0, (int) Math.min(start.length(), end.cutChars())));
+        return new Snapshot(
+                end.text(), end.cutChars(), start.substring(0, (int) Math.min(start.length(), end.cutChars())));
     }
 }

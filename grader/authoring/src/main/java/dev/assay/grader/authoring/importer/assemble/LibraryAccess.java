@@ -238,7 +238,8 @@ public final class LibraryAccess {
      */
     static void requireKnown(List<String> entries, Collection<String> classes) {
         for (String entry : entries) {
-            boolean isKnown = List.of(JUnitSetup.ALL, JUnitSetup.JDBC, JUnitSetup.JDBC_ROUTINES, LIBRARIES).contains(entry)
+            boolean isKnown = List.of(JUnitSetup.ALL, JUnitSetup.JDBC, JUnitSetup.JDBC_ROUTINES, LIBRARIES)
+                            .contains(entry)
                     || JdkNames.has(entry)
                     || classes.stream().anyMatch(name -> entry.equals(shown(name)) || entry.equals(packageOf(name)));
             if (!isKnown) {

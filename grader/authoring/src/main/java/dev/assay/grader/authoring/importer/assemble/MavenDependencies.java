@@ -43,7 +43,10 @@ public record MavenDependencies(
             if (!known.containsKey(pom)) {
                 Path scratch = Files.createTempDirectory("assay-pom-");
                 try {
-                    known.put(pom, new MavenDependencies(program, scratch, repositories, List.of(), new Notes()).download(pom));
+                    known.put(
+                            pom,
+                            new MavenDependencies(program, scratch, repositories, List.of(), new Notes())
+                                    .download(pom));
                 } finally {
                     Folders.delete(scratch);
                 }
@@ -149,8 +152,8 @@ public record MavenDependencies(
         if (bundled.isEmpty()) {
             return Map.of();
         }
-        var maven =
-                new MavenDependencies(program, Files.createDirectory(scratch.resolve("bundled")), repositories, tools, notes);
+        var maven = new MavenDependencies(
+                program, Files.createDirectory(scratch.resolve("bundled")), repositories, tools, notes);
         Optional<String> error = maven.run(bundled, managed, platforms);
         if (error.isPresent()) {
             notes.addCause(

@@ -19,8 +19,8 @@ public final class NamedFiles {
     private static final Pattern LITERAL = Pattern.compile("\"(?:\\.?/)?+([\\p{L}\\w][\\p{L}\\w ./()+-]*+)(?=[\"%{])");
 
     /** A database's file in a JDBC URL, or a script that H2 is told to run. */
-    private static final Pattern DATABASE =
-            Pattern.compile("(?i)(?:\"jdbc:(?:sqlite|h2|hsqldb):(?:file:)?|RUNSCRIPT FROM ')(?:\\./)?([\\p{L}\\w][\\p{L}\\w ./-]*+)(?!:)");
+    private static final Pattern DATABASE = Pattern.compile(
+            "(?i)(?:\"jdbc:(?:sqlite|h2|hsqldb):(?:file:)?|RUNSCRIPT FROM ')(?:\\./)?([\\p{L}\\w][\\p{L}\\w ./-]*+)(?!:)");
 
     private NamedFiles() {}
 
@@ -44,7 +44,8 @@ public final class NamedFiles {
     }
 
     private static Set<String> literals(Stream<Source> sources) {
-        return sources.flatMap(source -> Stream.of(LITERAL, DATABASE).flatMap(pattern -> pattern.matcher(source.text()).results()))
+        return sources.flatMap(source -> Stream.of(LITERAL, DATABASE)
+                        .flatMap(pattern -> pattern.matcher(source.text()).results()))
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet());
     }

@@ -20,9 +20,12 @@ public final class DatabaseFiles {
         Matcher part = OF_HSQLDB.matcher(name);
         if (part.matches()) {
             Path script = file.resolveSibling(part.group(1) + ".script");
-            boolean isComplete = Files.exists(script) && Files.exists(file.resolveSibling(part.group(1) + ".properties"));
+            boolean isComplete =
+                    Files.exists(script) && Files.exists(file.resolveSibling(part.group(1) + ".properties"));
             return isComplete ? Optional.of(script) : Optional.empty();
         }
-        return OF_H2.matcher(name).matches() || EmbeddedDatabase.isSqliteFile(file) ? Optional.of(file) : Optional.empty();
+        return OF_H2.matcher(name).matches() || EmbeddedDatabase.isSqliteFile(file)
+                ? Optional.of(file)
+                : Optional.empty();
     }
 }

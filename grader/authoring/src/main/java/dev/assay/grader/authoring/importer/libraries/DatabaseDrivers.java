@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /** Finds out which databases a project's tests work with. */
 public final class DatabaseDrivers {
-    private static final Pattern SERVER_URL =
-            Pattern.compile("\"(jdbc:(?:mysql|mariadb|postgresql|oracle|sqlserver|db2|h2:(?:tcp|ssl)|hsqldb:(?:hsql|http)s?)):");
+    private static final Pattern SERVER_URL = Pattern.compile(
+            "\"(jdbc:(?:mysql|mariadb|postgresql|oracle|sqlserver|db2|h2:(?:tcp|ssl)|hsqldb:(?:hsql|http)s?)):");
     private static final Pattern SERVER_DRIVER =
             Pattern.compile("(mysql-connector|mariadb-java-client|postgresql-\\d|ojdbc|mssql-jdbc|jcc-\\d).*");
 
@@ -70,11 +70,15 @@ public final class DatabaseDrivers {
 
     /** Why tests that need a database server cannot run; empty if the project names no such server or driver. */
     public static Optional<String> server(JUnitSources lab) {
-        Stream<String> urls = Stream.of(lab.reference(), lab.publicTests().sources(), lab.hiddenTests().sources())
+        Stream<String> urls = Stream.of(
+                        lab.reference(),
+                        lab.publicTests().sources(),
+                        lab.hiddenTests().sources())
                 .flatMap(List::stream)
                 .flatMap(DatabaseDrivers::serverUrls);
-        Stream<String> drivers =
-                lab.libraries().stream().map(jar -> jar.getFileName().toString()).filter(SERVER_DRIVER.asMatchPredicate());
+        Stream<String> drivers = lab.libraries().stream()
+                .map(jar -> jar.getFileName().toString())
+                .filter(SERVER_DRIVER.asMatchPredicate());
         return Stream.concat(urls, drivers)
                 .findFirst()
                 .map(

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /** Finds out whether a project uses Lombok, and with which settings. */
 public final class LombokProject {
-    private static final Pattern USE = Pattern.compile("(\\bimport\\s+(static\\s+)?|@)lombok\\.|\\blombok\\.(Lombok|val)\\b");
+    private static final Pattern USE =
+            Pattern.compile("(\\bimport\\s+(static\\s+)?|@)lombok\\.|\\blombok\\.(Lombok|val)\\b");
     private static final Pattern STOP = Pattern.compile("(?i)config\\.stopBubbling\\s*=\\s*true");
 
     private LombokProject() {}
@@ -50,9 +51,14 @@ public final class LombokProject {
     /** Whether the build declares Lombok. A plugin or an IDE can supply it too, which shows only in the sources. */
     public static boolean isNeeded(ProjectDescription description, JUnitSources lab) {
         return description.all(Field.DEPENDENCIES).stream().anyMatch(LombokProject::isLombok)
-                || description.all(Field.PROCESSORS).stream().anyMatch(name -> name.startsWith("org.projectlombok:lombok"))
+                || description.all(Field.PROCESSORS).stream()
+                        .anyMatch(name -> name.startsWith("org.projectlombok:lombok"))
                 || lab.libraries().stream().anyMatch(LombokProject::isLombok)
-                || Stream.of(lab.reference(), lab.starter(), lab.publicTests().sources(), lab.hiddenTests().sources())
+                || Stream.of(
+                                lab.reference(),
+                                lab.starter(),
+                                lab.publicTests().sources(),
+                                lab.hiddenTests().sources())
                         .flatMap(List::stream)
                         .anyMatch(source -> isUsedIn(source.text()));
     }
@@ -70,7 +76,8 @@ public final class LombokProject {
         Map<String, Path> foldersBySettings = new LinkedHashMap<>();
         for (Path root : roots.isEmpty() ? List.of(description.root()) : roots) {
             for (Path file : FileTree.files(root)) {
-                if (file.toString().endsWith(".java") && isUsedIn(Files.readString(file, StandardCharsets.ISO_8859_1))) {
+                if (file.toString().endsWith(".java")
+                        && isUsedIn(Files.readString(file, StandardCharsets.ISO_8859_1))) {
                     foldersBySettings.putIfAbsent(settingsFor(file.getParent()), file.getParent());
                 }
             }
@@ -78,12 +85,15 @@ public final class LombokProject {
         if (foldersBySettings.size() > 1) {
             throw new InvalidLab(List.of(
                     "A lab has one lombok.config, but these folders have different settings: %s\nMerge the settings into one file at the top of the project."
-                            .formatted(Notes.list(foldersBySettings.values().stream().map(Path::toString).toList()))));
+                            .formatted(Notes.list(foldersBySettings.values().stream()
+                                    .map(Path::toString)
+                                    .toList()))));
         }
         String settings = foldersBySettings.isEmpty()
                 ? settingsFor(roots.isEmpty() ? description.root() : roots.getFirst())
                 : foldersBySettings.keySet().iterator().next();
-        return "# The course's settings. Grading ignores any change to this file.\nconfig.stopBubbling = true\n" + settings;
+        return "# The course's settings. Grading ignores any change to this file.\nconfig.stopBubbling = true\n"
+                + settings;
     }
 
     /** Lombok reads the files from a source's folder upwards, and the nearest wins, as a later line does. */
@@ -93,10 +103,14 @@ public final class LombokProject {
             Path file = folder.resolve(LabTools.LOMBOK_CONFIG);
             List<String> lines = new ArrayList<>();
             if (Files.isRegularFile(file)) {
-                JUnitSources.text(file, file.toString()).lines().map(String::strip).forEach(lines::add);
+                JUnitSources.text(file, file.toString())
+                        .lines()
+                        .map(String::strip)
+                        .forEach(lines::add);
             }
             if (lines.stream().anyMatch(line -> line.matches("import\\s.*"))) {
-                throw new InvalidLab(List.of(file + " imports another file. Copy that file's settings into it instead."));
+                throw new InvalidLab(
+                        List.of(file + " imports another file. Copy that file's settings into it instead."));
             }
             lines.removeIf(line -> line.isEmpty() || line.startsWith("#"));
             boolean isLast = lines.removeIf(STOP.asMatchPredicate());

@@ -2,8 +2,8 @@ package dev.assay.grader.authoring.importer.libraries;
 
 import dev.assay.grader.authoring.importer.description.Coordinates;
 import dev.assay.grader.authoring.importer.description.Field;
-import dev.assay.grader.authoring.importer.files.FileTree;
 import dev.assay.grader.authoring.importer.description.ProjectDescription;
+import dev.assay.grader.authoring.importer.files.FileTree;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.MavenBuild;
 import dev.assay.grader.input.intake.Diagnostic;

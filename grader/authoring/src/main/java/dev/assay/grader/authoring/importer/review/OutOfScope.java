@@ -40,7 +40,8 @@ public final class OutOfScope {
         for (JavaFile test : tests) {
             List<JavaFile> withHelpers = new ArrayList<>(JavaFile.usedBy(List.of(test), tests));
             withHelpers.add(test);
-            if (test.declaresTests() && problems(withHelpers, solution, lab, project).isEmpty()) {
+            if (test.declaresTests()
+                    && problems(withHelpers, solution, lab, project).isEmpty()) {
                 unaffected.add(test);
             }
         }
@@ -61,9 +62,7 @@ public final class OutOfScope {
         needed.addAll(configured(solution, project));
         needed.addAll(JavaFile.usedBy(needed, JavaFile.without(solution, needed)));
         List<String> problems = new ArrayList<>();
-        List<JavaFile> spring = needed.stream()
-                .filter(OutOfScope::startsSpring)
-                .toList();
+        List<JavaFile> spring = needed.stream().filter(OutOfScope::startsSpring).toList();
         if (!spring.isEmpty()) {
             problems.add("Assay does not support tests that start a Spring application: " + Notes.places(spring));
         }

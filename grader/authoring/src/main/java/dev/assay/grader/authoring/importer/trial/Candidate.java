@@ -121,7 +121,9 @@ public final class Candidate {
                 Files.setPosixFilePermissions(
                         lab.folder().resolve(name),
                         PosixFilePermissions.fromString(
-                                name.equals(Lab.LIBRARIES) || name.startsWith(LabTools.FOLDER) ? "rw-r--r--" : "rw-------"));
+                                name.equals(Lab.LIBRARIES) || name.startsWith(LabTools.FOLDER)
+                                        ? "rw-r--r--"
+                                        : "rw-------"));
             }
             for (Path folder : List.of(scratch, lab.folder())) {
                 Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));

@@ -138,7 +138,8 @@ public record Comparison(
                     copy.sources().setup().project().properties(),
                     copy.writtenClasses());
             results.take(new PlainEvent(PlainEvent.Kind.CLASS, left.getFirst()));
-            List<Path> junit = copy.sources().tools().stream().filter(LabTools::isJUnit).toList();
+            List<Path> junit =
+                    copy.sources().tools().stream().filter(LabTools::isJUnit).toList();
             Optional<String> end = examiner.runPlainly(
                     new PlainExamination(order, junit, zip -> copy.addTo(zip, omitted), events),
                     usesMockito,

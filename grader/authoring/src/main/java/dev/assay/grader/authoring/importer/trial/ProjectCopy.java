@@ -104,7 +104,9 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
         for (String name : run.files.keySet()) {
             if (isData(name)) {
                 DatabaseFiles.databaseOf(project.contents().get(name.substring(PlainOrder.PROJECT.length())))
-                        .ifPresent(main -> databases.computeIfAbsent(main, _ -> new TreeSet<>()).add(name));
+                        .ifPresent(main -> databases
+                                .computeIfAbsent(main, _ -> new TreeSet<>())
+                                .add(name));
             }
         }
         return databases;
@@ -149,7 +151,9 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
             for (String key : keys) {
                 boolean isSecret = onlyForHidden.contains(name) && !key.endsWith("/");
                 users.merge(
-                        key, isSecret ? Visibility.HIDDEN : user, (one, other) -> one == other ? one : Visibility.PUBLIC);
+                        key,
+                        isSecret ? Visibility.HIDDEN : user,
+                        (one, other) -> one == other ? one : Visibility.PUBLIC);
             }
         });
         // A library looks for its configuration on the class path by itself, and would do so for a student too.

@@ -83,7 +83,8 @@ class SourceReviewTest {
 
     @Test
     void springBootIsRefusedWithoutOptionsThatCannotHelp() {
-        String application = "import org.springframework.boot.*; class Calc { void main() { SpringApplication.run(); } }";
+        String application =
+                "import org.springframework.boot.*; class Calc { void main() { SpringApplication.run(); } }";
         JUnitSources lab = lab(application, "@Test void starts() { new Calc().main(); }");
 
         assertEquals(

@@ -46,8 +46,9 @@ public final class FileObserver implements ClassFileTransformer {
     /** SQLite opens its files in native code. */
     private static final String SQLITE = "org/sqlite/core/NativeDB";
 
-    private static final String METHODS = "_open|open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
-            + "|getLength|createFileExclusively|rename|unlink|delete|mkdir|createDirectory";
+    private static final String METHODS =
+            "_open|open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
+                    + "|getLength|createFileExclusively|rename|unlink|delete|mkdir|createDirectory";
 
     // From fcntl.h. RandomAccessFile has the same bit for writing.
     private static final int WRITING = 0b11;
@@ -196,7 +197,10 @@ public final class FileObserver implements ClassFileTransformer {
                 type.transformMethod(method, (builder, element) -> {
                     if (element instanceof CodeModel body) {
                         builder.withCode(code -> {
-                            callHook(code, name.replace('/', '.') + "#" + method.methodName(), method.methodTypeSymbol());
+                            callHook(
+                                    code,
+                                    name.replace('/', '.') + "#" + method.methodName(),
+                                    method.methodTypeSymbol());
                             body.forEach(code);
                         });
                     } else {

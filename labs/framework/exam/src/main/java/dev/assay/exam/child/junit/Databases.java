@@ -70,7 +70,10 @@ public final class Databases {
             }
         }
         if (LOADED.contains(EmbeddedDatabase.SQLITE)) {
-            libraries.loadClass("org.sqlite.SQLiteJDBCLoader").getMethod("initialize").invoke(null);
+            libraries
+                    .loadClass("org.sqlite.SQLiteJDBCLoader")
+                    .getMethod("initialize")
+                    .invoke(null);
             // The driver has unpacked its native code into the private folder, where student code could overwrite it.
             // Only Windows keeps the file, and it forbids writing to a library that is loaded.
             File[] unpacked = new File(System.getProperty("java.io.tmpdir")).listFiles();
@@ -140,6 +143,11 @@ public final class Databases {
         throw new UnsupportedOperationException(EmbeddedDatabase.DISABLED);
     }
 
+    /** The same, with the driver's own unchecked exception. */
+    public static void refuseWith(Object exception) {
+        throw (RuntimeException) exception;
+    }
+
     /** H2 is about to load the class with this name. */
     public static void loadsClass(Object name) {
         if (!OF_H2.contains(name)) {
@@ -160,8 +168,12 @@ public final class Databases {
     /** SQLite is about to prepare some statements. {@code ATTACH} can compute a file's name, so it may open any. */
     public static void runs(Object sql) {
         List<String> guarded = HiddenGuard.guardedFiles();
-        if (!guarded.isEmpty() && sql instanceof String text && Attach.STATEMENT.matcher(text).find()) {
-            guarded.stream().filter(file -> EmbeddedDatabase.isSqliteFile(Path.of(file))).forEach(HiddenGuard::opens);
+        if (!guarded.isEmpty()
+                && sql instanceof String text
+                && Attach.STATEMENT.matcher(text).find()) {
+            guarded.stream()
+                    .filter(file -> EmbeddedDatabase.isSqliteFile(Path.of(file)))
+                    .forEach(HiddenGuard::opens);
         }
     }
 
@@ -175,9 +187,11 @@ public final class Databases {
         String path = name;
         if (name.startsWith("file:")) {
             // SQLite takes a percent sign literally unless two hexadecimal digits follow it.
-            String escaped = name.replaceAll("(?s)^file:(//[^/]*)?|[?#].*", "").replaceAll("%(?!\\p{XDigit}{2})", "%25");
+            String escaped =
+                    name.replaceAll("(?s)^file:(//[^/]*)?|[?#].*", "").replaceAll("%(?!\\p{XDigit}{2})", "%25");
             path = URLDecoder.decode(escaped.replace("+", "%2B"), StandardCharsets.UTF_8);
         }
-        return Optional.of(path.replaceFirst("(?s)\0.*", "")).filter(file -> !file.isEmpty() && !file.equals(":memory:"));
+        return Optional.of(path.replaceFirst("(?s)\0.*", ""))
+                .filter(file -> !file.isEmpty() && !file.equals(":memory:"));
     }
 }

@@ -21,6 +21,8 @@ final class DriverPatches {
     private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
     private static final String NATIVE_SQLITE = "org/sqlite/core/NativeDB";
 
+    private static final int HSQLDB_LACKS_PRIVILEGE = 5501;
+
     private DriverPatches() {}
 
     /** The class with this internal name, patched; empty if it needs no patch. */
@@ -44,10 +46,14 @@ final class DriverPatches {
                 // Every connection to SQLite calls this native method, and 0 reports success. Extensions stay off.
                 int flags = method.flags().flagsMask() & ~ClassFile.ACC_NATIVE;
                 type.withMethodBody(
-                        method.methodName(), method.methodType(), flags, code -> code.iconst_0().ireturn());
+                        method.methodName(),
+                        method.methodType(),
+                        flags,
+                        code -> code.iconst_0().ireturn());
                 return;
             }
-            Optional<Consumer<CodeBuilder>> call = isDisabled ? Optional.of(refusal(method)) : report(name, method);
+            Optional<Consumer<CodeBuilder>> call =
+                    isDisabled ? Optional.of(refusal(name, method)) : report(name, method);
             if (call.isEmpty()) {
                 type.with(method);
                 return;
@@ -66,7 +72,16 @@ final class DriverPatches {
         }));
     }
 
-    private static Consumer<CodeBuilder> refusal(MethodModel method) {
+    private static Consumer<CodeBuilder> refusal(String type, MethodModel method) {
+        if (type.startsWith("org/hsqldb/")) {
+            // HSQLDB reports any exception but its own as "General error".
+            MethodTypeDesc makesError = MethodTypeDesc.of(
+                    ClassDesc.of("org.hsqldb.HsqlException"), ConstantDescs.CD_int, ConstantDescs.CD_String);
+            return code -> code.loadConstant(HSQLDB_LACKS_PRIVILEGE)
+                    .ldc(EmbeddedDatabase.DISABLED)
+                    .invokestatic(ClassDesc.of("org.hsqldb.error.Error"), "error", makesError)
+                    .invokestatic(HOOKS, "refuseWith", OF_OBJECT);
+        }
         return method.methodName().equalsString("loadUserClass")
                 ? code -> code.aload(0).invokestatic(HOOKS, "loadsClass", OF_OBJECT)
                 : code -> code.invokestatic(HOOKS, "refuse", ConstantDescs.MTD_void);

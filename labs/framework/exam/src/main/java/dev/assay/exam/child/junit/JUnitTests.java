@@ -318,7 +318,13 @@ public final class JUnitTests {
         Measurements.use(isReference ? Measurements.Mode.VALIDATE : Measurements.Mode.GRADE);
         loader.prepareTest();
         if (Databases.ARE_USED && libraries.isPresent()) {
-            Databases.load(libraries.get());
+            // The JVM warns of a driver's native code, and names an option that students cannot set.
+            TestOutputs.setPaused(true);
+            try {
+                Databases.load(libraries.get());
+            } finally {
+                TestOutputs.setPaused(test.runsWithClass());
+            }
         }
         String[] typesAndName = test.method().split("#", 2);
         List<Class<?>> types = new ArrayList<>();
