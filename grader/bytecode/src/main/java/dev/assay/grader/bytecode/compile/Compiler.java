@@ -254,7 +254,7 @@ public final class Compiler implements AutoCloseable {
                 contract.setup().release());
         Compiled result = compile(order.apply(all.files()), submission.warnings());
         if (result instanceof Compiled.Diagnostics(List<Diagnostic> errors) && !contract.testedClasses().isEmpty()) {
-            List<SourceFile> tidy = StrayImports.hide(all.files(), errors);
+            List<SourceFile> tidy = StrayImports.hide(all.files(), errors, contract.testedClasses());
             if (!tidy.equals(all.files()) && compile(order.apply(tidy), submission.warnings()) instanceof Compiled.Classes made) {
                 result = made;
             }

@@ -110,7 +110,7 @@ public final class LabTools {
         } catch (IOException e) {
             throw new InvalidLab(List.of("%s cannot be read (%s); rebuild the lab".formatted(lab.contractJar(), e)));
         }
-        return jars;
+        return List.copyOf(jars);
     }
 
     /** The jars of a built lab's own JUnit; none if it runs on JUnit 5. */

@@ -41,14 +41,16 @@ public final class Databases {
 
     private static final Set<EmbeddedDatabase> LOADED = ConcurrentHashMap.newKeySet();
     private static volatile ClassLoader drivers;
-    private static volatile boolean hasFilesInMemory;
+    
+    /** The classes of H2's file systems in memory that have been loaded. Their package depends on its version. */
+    private static final Set<String> MEMORY_FILE_SYSTEMS = ConcurrentHashMap.newKeySet();
 
     private Databases() {}
 
     /** A library's class with its patches; empty if it needs none. */
     static Optional<byte[]> patched(String binaryName, byte[] classFile) {
-        if (binaryName.startsWith("org.h2.store.fs.") && binaryName.endsWith("MemData")) {
-            hasFilesInMemory = true;
+        if (binaryName.startsWith("org.h2.store.fs.") && binaryName.matches(".*FilePath(Nio)?Mem")) {
+            MEMORY_FILE_SYSTEMS.add(binaryName);
         }
         return DriverPatches.appliedTo(binaryName.replace('.', '/'), classFile, ALLOWS_ROUTINES);
     }
@@ -94,7 +96,7 @@ public final class Databases {
             for (EmbeddedDatabase database : LOADED) {
                 close(database);
             }
-            return !hasFilesInMemory;
+            return true;
         });
         Thread.ofPlatform().daemon().name("closing databases").start(closing);
         try {
@@ -124,6 +126,9 @@ public final class Databases {
                     }
                 }
                 open.clear();
+                for (String system : MEMORY_FILE_SYSTEMS) {
+                    ((Map<?, ?>) read(drivers.loadClass(system), "MEMORY_FILES", null)).clear();
+                }
             }
             case HSQLDB ->
                 drivers.loadClass("org.hsqldb.DatabaseManager")
