@@ -83,7 +83,7 @@ class DatabasesIT {
                         enabled += "\\nran: " + sql;
                     } catch (SQLException e) {
                         String causes = e + " " + e.getCause();
-                        enabled += causes.matches("(?s).*(switched off|not authorized).*") ? "" : "\\n" + sql + ": " + e;
+                        enabled += causes.matches("(?s).*(switched off|not authorized|lacks privilege).*") ? "" : "\\n" + sql + ": " + e;
                     }
                 }
                 static void tryAll() {

@@ -424,9 +424,11 @@ public final class ProjectImport {
     /** The entry of {@code libraryClasses} for an embedded database, if the lab is to have one. Refuses a server. */
     private List<String> databaseAccess(Observed observed, LabManifest start) {
         PlainResults plain = observed.plain().orElseGet(PlainResults::new);
-        JUnitSetup asked = start.setup().in(JUnitRuntime.STANDARD).allowing(description.all(Field.ALLOW));
+        List<String> asked =
+                start.setup().allowing(description.all(Field.ALLOW)).libraryClasses();
+        boolean allowsRoutines = asked.contains(JUnitSetup.JDBC_ROUTINES) || asked.contains(JUnitSetup.ALL);
         List<EmbeddedDatabase> databases =
-                DatabaseDrivers.needed(observed.sources().libraries(), plain::mayNeed, asked.allowsRoutines());
+                DatabaseDrivers.needed(observed.sources().libraries(), plain::mayNeed, allowsRoutines);
         Optional<String> server = DatabaseDrivers.server(observed.sources());
         if (server.isPresent() && plain.failsWithJdbc()) {
             if (databases.isEmpty() && !plain.passesAny()) {
@@ -441,14 +443,10 @@ public final class ProjectImport {
         }
         String titles =
                 Notes.list(databases.stream().map(EmbeddedDatabase::title).toList());
-        boolean isUpdate = !start.tests().isEmpty();
-        boolean keepsRuntime = isUpdate
-                || (description.is(Field.SKIP_FAILING)
-                        && description.all(Field.ALLOW).isEmpty());
-        JUnitRuntime runtime = description
-                .one(Field.RUNTIME)
-                .orElse(keepsRuntime ? start.setup().runtime() : JUnitRuntime.STANDARD);
-        if (!Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(runtime)) || (isUpdate && !asked.usesDatabase())) {
+        boolean widensUnasked = !start.tests().isEmpty()
+                && !asked.contains(JUnitSetup.JDBC)
+                && !asked.contains(JUnitSetup.JDBC_ROUTINES);
+        if (widensUnasked || !RuntimeChoice.mayBeStandard(description, start)) {
             notes.addCause("The tests use %s. To give students JDBC, add --runtime standard --allow %s"
                     .formatted(titles, JUnitSetup.JDBC));
             return List.of();

@@ -36,8 +36,10 @@ final class StrayImports {
                     lines.set(
                             one.line() - 1,
                             IMPORT.matcher(line)
-                                    .replaceAll(found ->
-                                            isStray(found.group(1)) || ofCourse.stream().anyMatch(one.message()::startsWith) ? "" : Matcher.quoteReplacement(found.group())));
+                                    .replaceAll(found -> isStray(found.group(1))
+                                                    || ofCourse.stream().anyMatch(one.message()::startsWith)
+                                            ? ""
+                                            : Matcher.quoteReplacement(found.group())));
                 }
             }
         }

@@ -351,6 +351,12 @@ public record JUnitBuild(
         return error.message().matches("package .* does not exist");
     }
 
+    /** Whether a compile error is about a class, member or package that this version of JUnit lacks. */
+    public static boolean isMissingFromJUnit(Diagnostic error) {
+        return error.message()
+                .matches("(?s)(cannot find symbol.*location: \\S+|package) org\\.junit\\.jupiter\\..*");
+    }
+
     private static void requireSmall(Map<String, byte[]> resources, int maxBytes) {
         long bytes = resources.values().stream().mapToLong(one -> one.length).sum();
         if (bytes > maxBytes) {

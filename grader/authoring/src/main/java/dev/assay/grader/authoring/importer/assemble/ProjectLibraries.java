@@ -101,10 +101,10 @@ public final class ProjectLibraries {
         }
         ReplacedLibraries replaced = new ReplacedLibraries(program, compiler, description, sources);
         List<Diagnostic> errors = replaced.errors(with(jars, tools));
-        if (isJUnit6.isEmpty() && errors.stream().anyMatch(ProjectTools::isMissingFromJUnit)) {
+        if (isJUnit6.isEmpty() && errors.stream().anyMatch(JUnitBuild::isMissingFromJUnit)) {
             List<Path> junit = fetcher.fetch(PinnedTools.JUNIT_6);
             List<Diagnostic> remaining = replaced.errors(with(with(jars, tools), junit));
-            if (remaining.stream().noneMatch(ProjectTools::isMissingFromJUnit)) {
+            if (remaining.stream().noneMatch(JUnitBuild::isMissingFromJUnit)) {
                 tools.addAll(junit);
                 errors = remaining;
             }

@@ -6,7 +6,6 @@ import dev.assay.grader.authoring.importer.description.ProjectDescription;
 import dev.assay.grader.authoring.importer.files.FileTree;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.MavenBuild;
-import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.PinnedTools;
 import dev.assay.grader.input.lab.Installation;
@@ -44,11 +43,6 @@ public record ProjectTools(Installation program, Path scratch) {
                 .filter(version -> !version.isEmpty())
                 .findFirst()
                 .map(JUNIT_6.asMatchPredicate()::test);
-    }
-
-    /** Whether a compile error is about a class, member or package that JUnit 5 lacks. */
-    public static boolean isMissingFromJUnit(Diagnostic error) {
-        return error.message().matches("(?s)(cannot find symbol.*location: \\S+|package) org\\.junit\\.jupiter\\..*");
     }
 
     /**

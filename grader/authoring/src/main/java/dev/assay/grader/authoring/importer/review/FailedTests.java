@@ -1,8 +1,6 @@
 package dev.assay.grader.authoring.importer.review;
 
-import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.exam.protocol.Measurement;
-import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.authoring.importer.libraries.DatabaseDrivers;
 import dev.assay.grader.authoring.importer.trial.PlainResults;
@@ -82,8 +80,8 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run, SuiteSetu
     private List<String> remedies(List<Test> failed, int left, Optional<String> allowing) {
         List<String> lines = new ArrayList<>(allowing.stream().toList());
         JUnitSetup setup = tried.candidate().sources.setup();
-        if (failed.stream().map(run.failures()::get).anyMatch(FailedTests::needsRoutines)) {
-            lines.add(DatabaseDrivers.consent());
+        if (setup.usesDatabase() && !setup.allowsRoutines() && failed.stream().anyMatch(this::mayNeedRoutines)) {
+            lines.add("A test may fail because the database's Java routines are off. " + DatabaseDrivers.consent());
         }
         String runtime = setup.runtime() == JUnitSetup.DEFAULT.runtime()
                 ? ""
@@ -119,9 +117,8 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run, SuiteSetu
         return lines;
     }
 
-    private static boolean needsRoutines(Outcome failure) {
-        TestOutput printed = failure.observations().output();
-        return (failure.message() + printed.beginning() + printed.text()).contains(EmbeddedDatabase.DISABLED);
+    private boolean mayNeedRoutines(Test test) {
+        return !tried.failsPlainly(test) && !run.failures().get(test).rule().equals("FORBIDDEN");
     }
 
     /** Each cause with its tests, the most frequent one first. Rarer causes are cut to one line. */

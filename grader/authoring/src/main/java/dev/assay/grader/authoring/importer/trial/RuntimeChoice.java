@@ -274,6 +274,15 @@ public final class RuntimeChoice {
                 && unsupportedAnyway.containsAll(threads.unsupportedPlaces());
     }
 
+    /** Whether neither an option nor an earlier import rules out the standard runtime. */
+    public static boolean mayBeStandard(ProjectDescription description, LabManifest start) {
+        boolean keepsRuntime = !start.tests().isEmpty()
+                || (description.is(Field.SKIP_FAILING)
+                        && description.all(Field.ALLOW).isEmpty());
+        JUnitRuntime otherwise = keepsRuntime ? start.setup().runtime() : JUnitRuntime.STANDARD;
+        return description.one(Field.RUNTIME).orElse(otherwise) == JUnitRuntime.STANDARD;
+    }
+
     private boolean isDecided(LabManifest start) {
         return description.one(Field.RUNTIME).isPresent() || !start.tests().isEmpty();
     }

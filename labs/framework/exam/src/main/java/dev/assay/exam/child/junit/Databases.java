@@ -41,7 +41,7 @@ public final class Databases {
 
     private static final Set<EmbeddedDatabase> LOADED = ConcurrentHashMap.newKeySet();
     private static volatile ClassLoader drivers;
-    
+
     /** The classes of H2's file systems in memory that have been loaded. Their package depends on its version. */
     private static final Set<String> MEMORY_FILE_SYSTEMS = ConcurrentHashMap.newKeySet();
 
