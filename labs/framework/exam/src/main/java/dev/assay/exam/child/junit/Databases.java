@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * has left open, so that the next test starts from the original data. The state is static because the drivers register
  * with the JVM, and because {@link DriverPatches} makes them call the public methods.
  */
+@SuppressWarnings("DoNotCallSuggester") // The drivers are meant to call the methods that always throw.
 public final class Databases {
     private static final String ROUTINES = System.getProperty(EmbeddedDatabase.ROUTINES_PROPERTY);
 
