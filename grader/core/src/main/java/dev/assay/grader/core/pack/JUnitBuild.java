@@ -353,8 +353,7 @@ public record JUnitBuild(
 
     /** Whether a compile error is about a class, member or package that this version of JUnit lacks. */
     public static boolean isMissingFromJUnit(Diagnostic error) {
-        return error.message()
-                .matches("(?s)(cannot find symbol.*location: \\S+|package) org\\.junit\\.jupiter\\..*");
+        return error.message().matches("(?s)(cannot find symbol.*location: \\S+|package) org\\.junit\\.jupiter\\..*");
     }
 
     private static void requireSmall(Map<String, byte[]> resources, int maxBytes) {
