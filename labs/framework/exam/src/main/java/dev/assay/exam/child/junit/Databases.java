@@ -3,9 +3,11 @@ package dev.assay.exam.child.junit;
 import dev.assay.exam.protocol.EmbeddedDatabase;
 import java.io.File;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,10 +133,18 @@ public final class Databases {
                     ((Map<?, ?>) read(drivers.loadClass(system), "MEMORY_FILES", null)).clear();
                 }
             }
-            case HSQLDB ->
-                drivers.loadClass("org.hsqldb.DatabaseManager")
-                        .getMethod("closeDatabases", int.class)
-                        .invoke(null, read(drivers.loadClass("org.hsqldb.Database"), "CLOSEMODE_IMMEDIATELY", null));
+            case HSQLDB -> {
+                Class<?> manager = drivers.loadClass("org.hsqldb.DatabaseManager");
+                Object mode = read(drivers.loadClass("org.hsqldb.Database"), "CLOSEMODE_IMMEDIATELY", null);
+                Method listing = manager.getMethod("getDatabaseURIs");
+                // One call can miss some of several databases.
+                for (int left = ((Collection<?>) listing.invoke(null)).size(); left > 0; left--) {
+                    manager.getMethod("closeDatabases", int.class).invoke(null, mode);
+                }
+                if (!((Collection<?>) listing.invoke(null)).isEmpty()) {
+                    throw new IllegalStateException("a database of HSQLDB is still open");
+                }
+            }
         }
     }
 
