@@ -7,7 +7,6 @@ import java.lang.reflect.Method;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,12 +135,13 @@ public final class Databases {
             case HSQLDB -> {
                 Class<?> manager = drivers.loadClass("org.hsqldb.DatabaseManager");
                 Object mode = read(drivers.loadClass("org.hsqldb.Database"), "CLOSEMODE_IMMEDIATELY", null);
-                Method listing = manager.getMethod("getDatabaseURIs");
+                Object open = read(manager, "databaseIDMap", null);
+                Method size = open.getClass().getMethod("size");
                 // One call can miss some of several databases.
-                for (int left = ((Collection<?>) listing.invoke(null)).size(); left > 0; left--) {
+                for (int left = (int) size.invoke(open); left > 0; left--) {
                     manager.getMethod("closeDatabases", int.class).invoke(null, mode);
                 }
-                if (!((Collection<?>) listing.invoke(null)).isEmpty()) {
+                if ((int) size.invoke(open) > 0) {
                     throw new IllegalStateException("a database of HSQLDB is still open");
                 }
             }
