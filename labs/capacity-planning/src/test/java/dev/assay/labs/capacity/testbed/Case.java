@@ -55,8 +55,12 @@ public record Case<W extends Demand, P extends Priced>(
     /** The values with the names of their inputs. */
     String describe(List<Double> values) {
         return IntStream.range(0, inputs.size())
-                .mapToObj(i -> inputs.get(i).name() + "=" + number(values.get(i)))
+                .mapToObj(i -> describe(values, i))
                 .collect(Collectors.joining(", "));
+    }
+
+    String describe(List<Double> values, int input) {
+        return inputs.get(input).name() + "=" + number(values.get(input));
     }
 
     private static String number(double value) {

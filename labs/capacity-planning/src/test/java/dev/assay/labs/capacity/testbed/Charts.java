@@ -38,23 +38,27 @@ final class Charts {
 
     /**
      * Plots what has gone wrong: the overloaded parts, the failed requests and the queue's delay. The titles name the
-     * workload by its first value, because tests share a plot that has the same title.
+     * workload by its first input, because tests share a plot that has the same title.
      */
-    static void ofFailure(String system, List<Double> values, Scenario scenario, Run run) {
-        String title = "%s (%,.0f), %s: ".formatted(system, values.getFirst(), scenario.title());
+    static void ofFailure(String system, String firstInput, Scenario scenario, Run run) {
+        String title = "%s, %s, %s: ".formatted(system, scenario.title(), firstInput);
         for (Gauge gauge : run.gauges()) {
             IntToDoubleFunction value = step -> shown(run, gauge, step);
             double max =
                     IntStream.range(0, Moment.STEPS).mapToDouble(value).max().orElseThrow();
             if (gauge.isLoad() && max > 100 * Catalog.MAX_LOAD) {
-                loadPlot(title + "load in %, up to 400").measure(gauge.label(), curve(value, MAX_PLOTTED_PERCENT));
+                loadPlot(title + "load in %").measure(label(gauge, max, MAX_PLOTTED_PERCENT), curve(value, MAX_PLOTTED_PERCENT));
             } else if (gauge == Gauge.FAILED && max > 0) {
                 Plot.curves(title + "failures in %", "minute").measure(gauge.label(), curve(value, 100));
             } else if (gauge == Gauge.DELAY) {
-                Plot.curves(title + "delay in s, up to 3,600", "minute")
-                        .measure(gauge.label(), curve(value, MAX_PLOTTED_SECONDS));
+                Plot.curves(title + "delay in s", "minute")
+                        .measure(label(gauge, max, MAX_PLOTTED_SECONDS), curve(value, MAX_PLOTTED_SECONDS));
             }
         }
+    }
+
+    private static String label(Gauge gauge, double max, double maxPlotted) {
+        return max > maxPlotted ? "%s, cut off at %,.0f".formatted(gauge.label(), maxPlotted) : gauge.label();
     }
 
     /** Plots the load of the busiest part in each scenario. */

@@ -64,7 +64,7 @@ record Proposal<W extends Demand, P extends Priced>(Case<W, P> system, List<Doub
         for (Scenario scenario : scenarios) {
             Run run = Run.of(model, workload, scenario);
             run.breach().ifPresent(breach -> {
-                Charts.ofFailure(system.title(), values, scenario, run);
+                Charts.ofFailure(system.title(), system.describe(values, 0), scenario, run);
                 String statement =
                         FixedText.of("The plan did not survive ", scenario.title(), ". ", breach.statement());
                 throw violation(statement, breach, breach.details() + "\n" + Charts.table(run));

@@ -96,7 +96,7 @@ public final class Storm {
             DeviceBench device = new DeviceBench(solution, schedule, number);
             for (long atMillis : device.connect(MINUTE_MILLIS + periods * periodMillis, DeviceBench.Failure.BOTH, 0)) {
                 int period = (int) Math.floorDiv(atMillis - MINUTE_MILLIS, periodMillis);
-                if (period >= 0 && period < periods && ++counts[period] > limit * 3 / 2) {
+                if (period >= 0 && period < periods && ++counts[period] > limit * 6 / 5) {
                     throw Violation.of(
                                     "backoff",
                                     "Late in a long outage, the devices made more attempts than the contract allows.",

@@ -57,7 +57,7 @@ final class Questions {
                 .check("maxObjectBytes", "5L << 30, 10000", estimates.maxObjectBytes(5L << 30, 10_000));
         Estimate.of(109_951_163).unlike(109_951_162)
                 .check("minPartBytes", "1L << 40, 10000", estimates.minPartBytes(1L << 40, 10_000));
-        Estimate.of(100).unlike(101).check("minPartBytes", "1000, 10", estimates.minPartBytes(1_000, 10));
+        Estimate.of(99).unlike(100).check("minPartBytes", "990, 10", estimates.minPartBytes(990, 10));
     }
 
     @Test
