@@ -31,7 +31,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- Only tests may use libraries. Your own code may use the JDK. -->
+    <!-- Your own code may use only the JDK, and those libraries that the course allows. The others are for tests. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

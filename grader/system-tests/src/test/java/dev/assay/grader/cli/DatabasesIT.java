@@ -41,6 +41,7 @@ class DatabasesIT {
                 }
                 static int guess() throws Exception { return 2 + 2; }
                 static int estimate() throws Exception { return 8 / 2; }
+                static int predict() throws Exception { return 5 - 1; }
             }
             //// src/test/java/StockTest.java
             import static org.junit.jupiter.api.Assertions.*;
@@ -68,7 +69,16 @@ class DatabasesIT {
                 }
                 @Test void guesses() throws Exception { assertEquals(expected(), Stock.guess()); }
                 @Test void estimates() throws Exception { assertEquals(expected(), Stock.estimate()); }
+                @Test void predicts() throws Exception {
+                    try (var db = java.sql.DriverManager.getConnection("jdbc:h2:mem:;INIT=RUNSCRIPT FROM 'classpath:final.sql'")) {
+                        var rows = db.createStatement().executeQuery("select id from answer");
+                        rows.next();
+                        assertEquals(rows.getInt(1), Stock.predict());
+                    }
+                }
             }
+            //// src/test/resources/final.sql
+            create table answer as select 4 id;
             """;
 
     /** Throws unless each statement is refused for the right reason. Every routine that it names is harmless. */
@@ -138,7 +148,7 @@ class DatabasesIT {
 
     @Test
     void eachTestStartsWithItsOwnDataAndOnlyThePublicDatabaseIsPublished() {
-        assertTrue(imported.contains("2 public tests and 2 hidden tests"), imported);
+        assertTrue(imported.contains("2 public tests and 3 hidden tests"), imported);
         assertFalse(imported.contains("Grading is slower") || imported.contains("fail on their own"), imported);
         assertTrue(Files.exists(folder.resolve("pack/labs/stock/src/test/files/data/open.db")), imported);
         assertTrue(Files.exists(folder.resolve("pack/labs/stock/src/hidden/files/data/secret.db")), imported);
@@ -151,11 +161,13 @@ class DatabasesIT {
                 List.of(
                         "Class.forName(\"org.h2.Driver\"); => Routines.tryAll();",
                         "return 2 + 2; => DriverManager.getConnection(\"jdbc:sqlite:file:data/secr%65t.db\"); return 4;",
+                        "return 5 - 1; => DriverManager.getConnection(\"jdbc:h2:mem:\").createStatement()"
+                                + ".execute(\"select file_read('classpath:final.sql', null)\"); return 4;",
                         "return 8 / 2; => DriverManager.getConnection(\"jdbc:sqlite:\").createStatement()"
                                 + ".execute(\"/**/attach 'data/se' || 'cret.db' as s\"); return 4;"),
                 Map.of("Routines.java", ROUTINES));
 
-        assertTrue(printed.contains("2 of 4") && !printed.contains("IllegalStateException"), printed);
+        assertTrue(printed.contains("2 of 5") && !printed.contains("IllegalStateException"), printed);
         assertTrue(printed.contains("a file that only the tests may open"), printed);
     }
 }

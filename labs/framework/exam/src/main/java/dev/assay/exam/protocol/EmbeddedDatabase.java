@@ -73,6 +73,11 @@ public enum EmbeddedDatabase {
         return driver;
     }
 
+    /** Whether the class with this internal name is in the driver's package, such as {@code org/h2}, or below it. */
+    public boolean hasClass(String name) {
+        return name.regionMatches(0, driver, 0, driver.indexOf('/', "org/".length()) + 1);
+    }
+
     public List<Route> routes() {
         return routes;
     }

@@ -35,16 +35,20 @@ public final class DatabaseDrivers {
     public static List<EmbeddedDatabase> needed(List<Path> jars, Predicate<String> isNeeded, boolean allowsRoutines) {
         Set<EmbeddedDatabase> found = EnumSet.noneOf(EmbeddedDatabase.class);
         List<String> unknown = new ArrayList<>();
+        boolean isUsed = false;
         for (Path file : jars) {
             try (CourseJar jar = new CourseJar(file)) {
                 for (EmbeddedDatabase database : EmbeddedDatabase.values()) {
                     if (jar.has(database.driver()) && found.add(database) && !canSwitchOff(database, jar)) {
                         unknown.add(file.getFileName().toString());
                     }
+                    // A DataSource can connect without ever loading the driver's main class.
+                    isUsed |= jar.has(database.driver())
+                            && jar.classes().stream().filter(database::hasClass).anyMatch(isNeeded);
                 }
             }
         }
-        if (found.stream().map(EmbeddedDatabase::driver).noneMatch(isNeeded)) {
+        if (!isUsed) {
             return List.of();
         }
         if (!unknown.isEmpty() && !allowsRoutines) {

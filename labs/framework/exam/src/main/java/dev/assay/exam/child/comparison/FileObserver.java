@@ -8,6 +8,7 @@ import static java.lang.constant.ConstantDescs.CD_void;
 
 import dev.assay.exam.child.junit.Databases;
 import dev.assay.exam.child.loopback.ChannelStreams;
+import dev.assay.exam.protocol.EmbeddedDatabase;
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
 import dev.assay.exam.protocol.PlainOrder;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The agent with which a {@link PlainRun} sees which files are used. It adds a call to the few methods of the JDK through
@@ -162,7 +164,14 @@ public final class FileObserver implements ClassFileTransformer {
         if (isForSolution || callers.stream().noneMatch(FileObserver::isOfTests)) {
             return use == Kind.INSPECTED ? Optional.empty() : Optional.of(Kind.OPENED_BY_SOLUTION);
         }
-        return isOfTests(callers.getFirst()) ? Optional.of(Kind.NAMED_BY_TEST) : Optional.empty();
+        Class<?> opener = callers.getFirst();
+        return isOfTests(opener) || isOfDatabase(opener) ? Optional.of(Kind.NAMED_BY_TEST) : Optional.empty();
+    }
+
+    /** A database looks for no resource by itself. It opens what the test has named in a URL or in SQL. */
+    private static boolean isOfDatabase(Class<?> type) {
+        String name = type.getName().replace('.', '/');
+        return Stream.of(EmbeddedDatabase.values()).anyMatch(database -> database.hasClass(name));
     }
 
     /** Whether a class is JUnit's, or was compiled from the project, whereas libraries are jars. */
