@@ -44,7 +44,8 @@ record LoadingCalls(Set<Target> targets) implements CodeTransform {
         switch (element) {
             case InvokeInstruction call
             when isTarget(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
-                code.invokestatic(SUBSTITUTES.get(call.name().stringValue()), call.name().stringValue(), call.typeSymbol());
+                code.invokestatic(
+                        SUBSTITUTES.get(call.name().stringValue()), call.name().stringValue(), call.typeSymbol());
             case InvokeDynamicInstruction site ->
                 code.invokedynamic(site.invokedynamic()
                         .asSymbol()
@@ -58,7 +59,11 @@ record LoadingCalls(Set<Target> targets) implements CodeTransform {
     private ConstantDesc redirect(ConstantDesc argument) {
         return argument instanceof DirectMethodHandleDesc handle
                         && isTarget(handle.owner(), handle.methodName(), handle.invocationType())
-                ? MethodHandleDesc.ofMethod(handle.kind(), SUBSTITUTES.get(handle.methodName()), handle.methodName(), handle.invocationType())
+                ? MethodHandleDesc.ofMethod(
+                        handle.kind(),
+                        SUBSTITUTES.get(handle.methodName()),
+                        handle.methodName(),
+                        handle.invocationType())
                 : argument;
     }
 
