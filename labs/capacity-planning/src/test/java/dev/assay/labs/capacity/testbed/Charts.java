@@ -47,7 +47,8 @@ final class Charts {
             double max =
                     IntStream.range(0, Moment.STEPS).mapToDouble(value).max().orElseThrow();
             if (gauge.isLoad() && max > 100 * Catalog.MAX_LOAD) {
-                loadPlot(title + "load in %").measure(label(gauge, max, MAX_PLOTTED_PERCENT), curve(value, MAX_PLOTTED_PERCENT));
+                loadPlot(title + "load in %")
+                        .measure(label(gauge, max, MAX_PLOTTED_PERCENT), curve(value, MAX_PLOTTED_PERCENT));
             } else if (gauge == Gauge.FAILED && max > 0) {
                 Plot.curves(title + "failures in %", "minute").measure(gauge.label(), curve(value, 100));
             } else if (gauge == Gauge.DELAY) {
