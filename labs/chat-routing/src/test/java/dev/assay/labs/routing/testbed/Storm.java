@@ -8,6 +8,7 @@ import dev.assay.simulator.fuel.Fuel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * A thousand devices that lose their connections at the same moment. The contract limits averages, so each check allows
@@ -77,38 +78,52 @@ public final class Storm {
     }
 
     /**
-     * Checks the rate after the first minute of much longer outages, in which a backoff can overflow. Fewer devices go
+     * Checks the limits after the first minute of much longer outages, in which a backoff can overflow. Fewer devices go
      * through a longer outage, and their attempts are counted over longer periods.
      */
     public static void checkLongOutages(RoutingSolution solution, Schedule schedule) {
-        checkLongOutage(solution, schedule, 200, 1, 30);
+        int peak = peak(checkLongOutage(solution, schedule, 200, 1, 30), 1_000);
+        Require.that(
+                "jitter",
+                peak <= 100,
+                "Late in a long outage, more than a quarter of the devices retried within one second.",
+                "During an outage of half an hour, 200 devices made " + peak + " attempts within one second."
+                        + " The limit is one for every four devices.");
         checkLongOutage(solution, schedule, 20, 60, 24);
     }
 
-    private static void checkLongOutage(
+    /** Checks the rate in each period, and returns the times of the attempts in these periods, in ascending order. */
+    private static long[] checkLongOutage(
             RoutingSolution solution, Schedule schedule, int devices, int periodMinutes, int periods) {
         long periodMillis = periodMinutes * MINUTE_MILLIS;
+        long endMillis = MINUTE_MILLIS + periods * periodMillis;
         long limit = (long) MAX_LATER_ATTEMPTS * periodMinutes * devices;
+        long tolerated = limit + (long) (7 * Math.sqrt((double) limit));
         long[] counts = new long[periods];
+        LongStream.Builder times = LongStream.builder();
         for (int number = 0; number < devices; number++) {
             // Each device is a run of its own. Together, their exceptions would use up the memory budget.
             Fuel.refillMemory(Fuel.DEFAULT_BYTES);
             DeviceBench device = new DeviceBench(solution, schedule, number);
-            for (long atMillis : device.connect(MINUTE_MILLIS + periods * periodMillis, DeviceBench.Failure.BOTH, 0)) {
-                int period = (int) Math.floorDiv(atMillis - MINUTE_MILLIS, periodMillis);
-                if (period >= 0 && period < periods && ++counts[period] > limit * 6 / 5) {
+            for (long atMillis : device.connect(endMillis, DeviceBench.Failure.BOTH, 0)) {
+                if (atMillis < MINUTE_MILLIS || atMillis >= endMillis) {
+                    continue;
+                }
+                times.add(atMillis);
+                int period = (int) ((atMillis - MINUTE_MILLIS) / periodMillis);
+                if (++counts[period] > tolerated) {
+                    double rate = (double) counts[period] / (number + 1) / periodMinutes;
                     throw Violation.of(
                                     "backoff",
                                     "Late in a long outage, the devices made more attempts than the contract allows.",
-                                    "From minute " + (1 + period * periodMinutes) + " to minute "
-                                            + (1 + (period + 1) * periodMinutes) + " of an outage, " + (number + 1)
-                                            + " devices made at least " + counts[period]
-                                            + " attempts. The limit is 6 a minute for each device.")
+                                    "From minute %d to minute %d of an outage, a device made %.1f attempts a minute on average. The limit is 6."
+                                            .formatted(1 + period * periodMinutes, 1 + (period + 1) * periodMinutes, rate))
                             .withHint("The pauses must average 10 s or more, however many attempts have failed. A shift"
                                     + " or a product overflows after some dozen doublings, so cap the window first.");
                 }
             }
         }
+        return times.build().sorted().toArray();
     }
 
     /** The times of all failed attempts, in ascending order. */
