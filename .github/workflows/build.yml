@@ -30,7 +30,7 @@ jobs:
           persist-credentials: false
           # .ci/style and .ci/labs need the history.
           fetch-depth: 0
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+      - uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
         with:
           distribution: temurin
           java-version: 25
@@ -43,7 +43,7 @@ jobs:
         if: ${{ !cancelled() && hashFiles('target/ci/times') != '' }}
         run: sed 's/^/    /' target/ci/times >> "$GITHUB_STEP_SUMMARY"
       - if: failure()
-        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: test-reports-${{ strategy.job-index }}
           path: '**/target/*-reports/'

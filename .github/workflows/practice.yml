@@ -36,13 +36,13 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+      - uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
         id: java
         with:
           distribution: temurin
           java-version: 25
       # Start-up caches. GitHub restores only what this repository has saved.
-      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         id: cache
         continue-on-error: true
         with:
@@ -62,7 +62,7 @@ jobs:
             exit "$status"
           }
           jq -e 'all(.tests[]; .status == "passed")' assay-out/score.json > /dev/null
-      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('.cache/assay/*/javac-*.aot') != '' }}
         continue-on-error: true
         with:
@@ -70,7 +70,7 @@ jobs:
             .cache/assay/*/*
             !.cache/assay/*/drafts
           key: ${{ steps.cache.outputs.cache-primary-key }}
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         if: always()
         with:
           name: report

@@ -63,7 +63,7 @@ runs:
         LAB: ${{ inputs.lab }}
         PACK: ${{ inputs.labs }}
       run: bash "$GITHUB_ACTION_PATH/install"
-    - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+    - uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       if: steps.install.outputs.cache != ''
       continue-on-error: true
       with:
@@ -73,7 +73,7 @@ runs:
         key: ${{ steps.install.outputs.key }}
     # The runner gives this variable to JavaScript actions, but not to shell steps.
     - id: cache-mode
-      uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+      uses: actions/github-script@3a2844b7e9c422d3c10d287c895573f7108da1b3 # v9.0.0
       if: steps.install.outputs.cache != ''
       continue-on-error: true
       with:
@@ -92,7 +92,7 @@ runs:
         CACHE_MODE: ${{ steps.cache-mode.outputs.result }}
         CACHE_FOLDER: ${{ steps.install.outputs.cache }}
       run: bash "$GITHUB_ACTION_PATH/grade"
-    - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+    - uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       if: always() && steps.grade.outputs.filled == 'true'
       continue-on-error: true
       with:
