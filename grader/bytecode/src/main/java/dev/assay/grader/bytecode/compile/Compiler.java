@@ -7,6 +7,7 @@ import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SubmittedSources;
 import dev.assay.grader.input.io.ChildEnvironment;
+import dev.assay.grader.input.io.JarLocation;
 import dev.assay.grader.input.junit.LabTools;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public final class Compiler implements AutoCloseable {
                     "-Xmx512m", "-XX:-UsePerfData",
                     "-XX:+DisableAttachMechanism", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable",
                     "-Duser.language=en", "-Duser.country=US", "-Dfile.encoding=UTF-8"),
-            List.of(locationOf(CompilerMain.class), locationOf(SourceFile.class)),
+            List.of(JarLocation.of(CompilerMain.class), JarLocation.of(SourceFile.class)),
             CompilerMain.class.getName());
 
     private static final Diagnostic TOO_MUCH_TIME = Diagnostic.error("",
@@ -382,15 +382,6 @@ public final class Compiler implements AutoCloseable {
     /** The jars of the compiler process. */
     public static List<Path> jars() {
         return START.classPath();
-    }
-
-    /** The jar or folder that a class is loaded from. */
-    static Path locationOf(Class<?> type) {
-        try {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the grader's own jar cannot be found", e);
-        }
     }
 
     /** The process, and what is needed to talk to it and to end it. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.bytecode.compile;
 
 import dev.assay.grader.input.intake.SourceFile;
+import dev.assay.grader.input.io.JarLocation;
 import dev.assay.grader.input.io.Resources;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class CompilerTraining {
 
     static void with(Process process) throws IOException {
         with(process, new CompilerProtocol.Order(
-                List.of(Compiler.locationOf(CompilerMain.class).toString()),
+                List.of(JarLocation.of(CompilerMain.class).toString()),
                 PACKAGE,
                 PACKAGE + ".Entry",
                 PACKAGE + ".Solution",

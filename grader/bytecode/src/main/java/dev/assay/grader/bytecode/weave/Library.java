@@ -3,11 +3,11 @@ package dev.assay.grader.bytecode.weave;
 import dev.assay.grader.bytecode.weave.classes.ClassPath;
 import dev.assay.grader.input.io.CacheFiles;
 import dev.assay.grader.input.io.JarDigest;
+import dev.assay.grader.input.io.JarLocation;
 import dev.assay.grader.input.io.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,16 +115,8 @@ public record Library(Path jar, List<String> exports) {
         String jdk = System.getProperty("java.runtime.version") + System.getProperty("java.vendor")
                 + System.getProperty("os.arch") + (Files.exists(modules) ? Files.size(modules) : 0);
         digest.update(jdk.getBytes(StandardCharsets.UTF_8));
-        JarDigest.update(digest, ownPlace(), "dev/assay/");
+        JarDigest.update(digest, JarLocation.of(Library.class), "dev/assay/");
         JarDigest.update(digest, runtime, "dev/assay/");
         return HexFormat.of().formatHex(digest.digest(), 0, 8);
-    }
-
-    private static Path ownPlace() {
-        try {
-            return Path.of(Library.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the grader's own jar cannot be found", e);
-        }
     }
 }

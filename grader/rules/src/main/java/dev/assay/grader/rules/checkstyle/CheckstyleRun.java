@@ -5,11 +5,10 @@ import dev.assay.grader.bytecode.aot.CacheUse;
 import dev.assay.grader.bytecode.aot.JvmStart;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.intake.SourceFile;
+import dev.assay.grader.input.io.JarLocation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.sandbox.examine.ToolSandbox;
-import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -169,16 +168,7 @@ public final class CheckstyleRun {
         if (!System.lineSeparator().equals("\n")) {
             flags.add("-Dline.separator=\n");
         }
-        try {
-            Path own = new File(CheckstyleMain.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toPath();
-            return new JvmStart(flags, List.of(own, lab.checkstyleJar()), CheckstyleMain.class.getName());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the grader's own jar cannot be found", e);
-        }
+        Path own = JarLocation.of(CheckstyleMain.class);
+        return new JvmStart(flags, List.of(own, lab.checkstyleJar()), CheckstyleMain.class.getName());
     }
 }

@@ -1,10 +1,9 @@
 package dev.assay.grader.sandbox.isolate;
 
+import dev.assay.grader.input.io.JarLocation;
 import dev.assay.grader.sandbox.isolate.SandboxStatus.State;
 import dev.assay.grader.sandbox.isolate.SandboxStatus.Wall;
-import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -31,7 +30,7 @@ final class SandboxProbe {
     SandboxProbe(SandboxPlatform ground, List<Path> readable, Set<SandboxLayer> wanted) throws IOException {
         this.ground = ground;
         this.readable = new ArrayList<>(readable);
-        this.readable.add(ownClassPath());
+        this.readable.add(JarLocation.of(SandboxProbeMain.class));
         missing.putAll(ground.ruledOut(this.readable));
         for (SandboxLayer layer : SandboxLayer.values()) {
             if (!wanted.contains(layer)) {
@@ -88,7 +87,7 @@ final class SandboxProbe {
 
     private List<ForbiddenOperation> release(Set<SandboxLayer> layers) throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
-        Path classPath = ownClassPath();
+        Path classPath = JarLocation.of(SandboxProbeMain.class);
         List<String> command = new ArrayList<>(List.of(
                 ReadableFiles.java(home).toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-Xmx64m",
                 "-XX:CompileThresholdScaling=10", "-XX:-UsePerfData", SandboxProbeMain.OPENS,
@@ -109,14 +108,5 @@ final class SandboxProbe {
             }
         }
         return all;
-    }
-
-    /** Where the canary's class is loaded from. */
-    private static Path ownClassPath() {
-        try {
-            return new File(SandboxProbeMain.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toPath();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the grader's own jar cannot be found", e);
-        }
     }
 }
