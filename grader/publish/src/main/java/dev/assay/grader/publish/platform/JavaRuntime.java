@@ -104,9 +104,10 @@ public final class JavaRuntime {
 
     private void link(Path image, Path log, List<String> moreModules) throws IOException {
         List<String> modules = Stream.concat(MODULES.stream(), moreModules.stream()).toList();
+        // The debug information stays, because the messages of exceptions name variables.
         Process jlink = new ProcessBuilder(
                         jdk.resolve("bin/jlink").toString(), "--add-modules", String.join(",", modules),
-                        "--strip-debug", "--no-header-files", "--no-man-pages", "--output", image.toString())
+                        "--no-header-files", "--no-man-pages", "--output", image.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
