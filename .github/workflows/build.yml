@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -14,6 +15,8 @@ concurrency:
 
 jobs:
   build:
+    # An instructor's private copy needs its minutes for grading, so there this runs only on request.
+    if: github.event_name == 'workflow_dispatch' || vars.CHECKS == 'true' || github.event.repository.visibility == 'public'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:

@@ -5,6 +5,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,6 +16,8 @@ concurrency:
 
 jobs:
   publish:
+    # An instructor's private copy needs its minutes for grading, so there this runs only on request.
+    if: github.event_name == 'workflow_dispatch' || vars.CHECKS == 'true' || github.event.repository.visibility == 'public'
     runs-on: ubuntu-latest
     timeout-minutes: 15
     outputs:
