@@ -1,6 +1,6 @@
 # See docs/how-to/ci.md. Inputs reach the scripts only through environment variables, so they are never run as code.
 name: Grade with Assay
-description: Installs this release of Assay, grades one submission, and reports annotations, a job summary and the score.
+description: Installs Assay, grades one submission, and reports annotations, a job summary and the score.
 
 inputs:
   lab:
@@ -24,11 +24,14 @@ inputs:
   fail-under:
     description: The step fails if the score is below this number of points.
     default: ''
+  archive:
+    description: The path of a .tar.gz from `assay publish program`, to use instead of the program that this action belongs to.
+    default: ''
   release-url:
     description: The URL of a folder with the release's files, if they are not to be downloaded from the action's repository.
     default: ''
   sha256:
-    description: The archive's checksum. By default, it is read from the release's SHA256SUMS.
+    description: The archive's checksum. For a release, the default is the one in its SHA256SUMS.
     default: ''
   cache:
     description: Whether to keep Assay's start-up caches in this repository's Actions cache.
@@ -56,6 +59,7 @@ runs:
       env:
         # An action that is used by its path has no action_repository.
         REPOSITORY: ${{ github.action_repository || github.repository }}
+        ARCHIVE: ${{ inputs.archive }}
         RELEASE_URL: ${{ inputs.release-url }}
         SHA256: ${{ inputs.sha256 }}
         BUILT_IN_LABS: ${{ inputs.built-in-labs }}

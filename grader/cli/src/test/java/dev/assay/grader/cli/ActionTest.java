@@ -53,13 +53,31 @@ class ActionTest {
         String outputs = run("""
                 mkdir -p a/b/c assay-1-no-labs/bin practice/cart 'full pack/cart'
                 touch release 'full pack/cart/hidden.jar'
-                echo '  <version>1</version>' > pom.xml
+                printf '<artifactId>assay</artifactId>\\n  <version>1</version>\\n' > pom.xml
                 echo 'echo "$RUNNER_TEMP"' > assay-1-no-labs/bin/assay && chmod +x assay-1-no-labs/bin/assay
                 tar -czf assay-1-no-labs.tar.gz assay-1-no-labs && sha256sum *.gz > SHA256SUMS
                 export GITHUB_ACTION_PATH=a/b/c RELEASE_URL="file://$PWD" SHA256= BUILT_IN_LABS=false CACHE=true
                 %s bash "$ACTION/install"
                 cat outputs
                 """.formatted(variables));
+        assertEquals(isCached, outputs.contains("\ncache="), outputs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"labs/chat/lab.json, true", "labs/chat/hidden.jar, false"})
+    void aLocalArchiveNeedsNoRepositoryAndIsCachedOnlyWithoutHiddenTests(String file, boolean isCached) throws Exception {
+        String outputs = run("""
+                mkdir -p action any/bin any/labs/chat
+                touch release any/%s
+                echo 'echo "$RUNNER_TEMP"' > any/bin/assay && chmod +x any/bin/assay
+                tar -czf 'my assay.tar.gz' any
+                export GITHUB_ACTION_PATH=action RELEASE_URL= SHA256= BUILT_IN_LABS=false CACHE=true
+                if ARCHIVE= bash "$ACTION/install"; then exit 1; fi
+                if ARCHIVE='my assay.tar.gz' SHA256=0 bash "$ACTION/install"; then exit 1; fi
+                ARCHIVE='my assay.tar.gz' bash "$ACTION/install"
+                cat outputs
+                """.formatted(file));
+        assertTrue(outputs.matches("(?s).*Set the input archive.*wrong checksum.*\nassay=.*/bin/assay\n.*"), outputs);
         assertEquals(isCached, outputs.contains("\ncache="), outputs);
     }
 

@@ -146,7 +146,8 @@ class PipelineIT {
     @Test
     void theRouteFromACloneGradesAFreshCheckoutWithoutHiddenTestsOrSolutions() throws Exception {
         String checkOut = "git add src/main && git checkout-index -a --prefix=../fresh/ && cd ../fresh\n";
-        shell(checkOut + example("- run: (.*)"), Map.of()).expect(0, "50 / 50");
+        shell(checkOut + example("(rm -rf assay-out\nsh .ci/.*)"), Map.of()).expect(0, "50 / 50");
+        assertTrue(Files.exists(folder.resolve("fresh/assay-out/score.json")));
 
         String contents = shell("ls -R practice; cat practice/*/lab.json; unzip -c 'practice/cart/*.jar'", Map.of())
                 .expect(0, "CartTest")
@@ -204,7 +205,9 @@ class PipelineIT {
         Map<String, Object> written = new Yaml().load(example("with: (\\{ lab:.*)"));
         Map<String, String> inputs = new HashMap<>(Map.of("fail-under", "50"));
         written.forEach((input, value) -> inputs.put(input, value.toString()));
-        Map<String, String> outputs = action(inputs).expect(0, "::notice ").outputs();
+        Map<String, String> outputs = action(workspace.resolve(example("uses: (\\./.*)")), inputs)
+                .expect(0, "::notice ")
+                .outputs();
 
         assertEquals(
                 List.of("50", "50", "graded"),
@@ -266,9 +269,13 @@ class PipelineIT {
                 .group(1);
     }
 
-    /** Runs the steps of action.yml as GitHub's runner would, until one fails. */
     private Run action(Map<String, String> inputs) throws Exception {
-        Map<String, Object> action = new Yaml().load(Files.readString(ACTION.resolve("action.yml")));
+        return action(ACTION, inputs);
+    }
+
+    /** Runs the steps of action.yml as GitHub's runner would, until one fails. */
+    private Run action(Path place, Map<String, String> inputs) throws Exception {
+        Map<String, Object> action = new Yaml().load(Files.readString(place.resolve("action.yml")));
         Map<String, String> context =
                 new HashMap<>(Map.of("github.action_repository || github.repository", "owner/assay"));
         Map<String, Map<String, String>> declared = at(action, "inputs");
@@ -282,14 +289,16 @@ class PipelineIT {
                 continue;
             }
             if (step.containsKey("uses")) {
-                assertTrue(evaluate(at(step, "with", "path"), context)
-                        .matches("(.*/assay-\\w{16}/cache)/\\*\n!\\1/drafts\n"));
+                if (place.equals(ACTION)) {
+                    assertTrue(evaluate(at(step, "with", "path"), context)
+                            .matches("(.*/assay-\\w{16}/cache)/\\*\n!\\1/drafts\n"));
+                }
                 continue;
             }
             Path output = Files.createTempFile(folder, "output", "");
             Map<String, String> environment = new HashMap<>(Map.of(
                     "GITHUB_ACTIONS", "true",
-                    "GITHUB_ACTION_PATH", ACTION.toString(),
+                    "GITHUB_ACTION_PATH", place.toString(),
                     "GITHUB_SERVER_URL", serverUrl,
                     "GITHUB_STEP_SUMMARY", folder.resolve("summary.md").toString(),
                     "GITHUB_OUTPUT", output.toString()));

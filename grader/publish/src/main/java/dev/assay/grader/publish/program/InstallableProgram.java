@@ -89,6 +89,7 @@ public final class InstallableProgram {
                 .replace("@version@", installation.version()));
         bundle.add("Containerfile", Resources.text(InstallableProgram.class, "Containerfile"));
         bundle.add(".dockerignore", Resources.text(InstallableProgram.class, "dockerignore"));
+        bundle.addAll("action/", checkout.resolve(".github/actions/grade"));
         bundle.add("LICENSE", Files.readString(checkout.resolve("LICENSE")));
         for (String file : List.of("assay", "assay.cmd", "LICENSE")) {
             bundle.add(SHARE + file, Files.readAllBytes(checkout.resolve(file)));
