@@ -66,7 +66,7 @@ final class AssignmentRoutes {
         values.put("title", text.title());
         values.put("labId", state.labId());
         values.put("labLink", text.link());
-        values.put("isUnreleased", !visit.view().isReleased(state.labId(), now));
+        values.put("isUnreleased", !visit.view().isShown(state.labId(), now));
         values.put("handout", files.containsKey(state.labId() + ".html") ? "/site/%s.html".formatted(name) : "");
         boolean hasProject = files.containsKey("downloads/%s.zip".formatted(state.labId()));
         values.put("project", hasProject ? "/site/downloads/%s.zip".formatted(name) : "");

@@ -16,6 +16,7 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.Author;
@@ -146,8 +147,7 @@ public record Decisions(Gradebook book, List<String> installedLabs, String autho
         Run run = book.store().readings().runs().reversed().stream()
                 .filter(one ->
                         !withdrawn.contains(one.number()) && labId.stream().allMatch(one.labId()::equals))
-                .filter(one -> number.equals(Long.toString(one.number()))
-                        || (number.equals("last") && (one.submissions() > 0 || !one.isFinished())))
+                .filter(one -> number.equals(Long.toString(one.number())) || (number.equals("last") && canBeLast(one)))
                 .findFirst()
                 .orElseThrow(() ->
                         new Refusal(Topic.HISTORY, "run %s does not exist or is already withdrawn".formatted(number)));
@@ -295,5 +295,10 @@ public record Decisions(Gradebook book, List<String> installedLabs, String autho
         GradeEffect.Watch watch = new GradeEffect.Watch(book, installedLabs, students);
         List<Action> added = Author.runAs(author, actions::get);
         return new Recorded(added, List.of(), watch.effect(named));
+    }
+
+    /** The server files uploads at any time, so "last" must not mean one of those. */
+    private static boolean canBeLast(Run run) {
+        return !run.is(Source.Role.UPLOADS) && (run.submissions() > 0 || !run.isFinished());
     }
 }

@@ -55,6 +55,15 @@ public record CourseView(
                         .isEmpty();
     }
 
+    /** Whether students may use an assignment's page. A hold after work has arrived withholds only its files. */
+    public boolean isShown(String labId, Instant now) {
+        if (isReleased(labId, now)) {
+            return true;
+        }
+        boolean hasWork = labs.containsKey(labId) && ledger.labs().contains(labId);
+        return hasWork && course.publications().get(labId).release().filter(date -> date.toInstant().isAfter(now)).isEmpty();
+    }
+
     /** The person on the class list that a member is; empty for staff, and for a student who has left. */
     public Optional<Person> student(Member member) {
         return members.withKey(member.key())
@@ -86,6 +95,6 @@ public record CourseView(
     /** An assignment, if this member may know of it. Only instructors may before its release. */
     public Optional<ServedLab> lab(Member reader, String labId, Instant now) {
         boolean isInstructor = reader instanceof Member.Staff staff && staff.isInstructor();
-        return isInstructor || isReleased(labId, now) ? Optional.ofNullable(labs.get(labId)) : Optional.empty();
+        return isInstructor || isShown(labId, now) ? Optional.ofNullable(labs.get(labId)) : Optional.empty();
     }
 }

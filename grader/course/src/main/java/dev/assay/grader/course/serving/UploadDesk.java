@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -196,11 +198,29 @@ public final class UploadDesk {
         return failedAt.filter(time::isBefore).isPresent();
     }
 
+    private interface Reading<T> {
+        T of(Intake intake, String file) throws Rejected, IOException;
+    }
+
     private Intake.Received read(ServedLab lab, byte[] zip) throws Rejected {
+        return read(lab, zip, (intake, file) -> store.keepingTexts(intake).receive(file));
+    }
+
+    /** Lacking a document is no change, because {@code assay submit} sends no report. */
+    private boolean addsDocuments(ServedLab lab, byte[] zip, ServerUpload earlier) throws Rejected {
+        if (earlier.sha256().equals(Sha256.hex(zip))) {
+            return false;
+        }
+        Reading<Collection<byte[]>> documents = (intake, file) -> intake.documents(file, true).files().values();
+        Collection<byte[]> stored = read(lab, store.uploads().archive(earlier.id()), documents);
+        return read(lab, zip, documents).stream().anyMatch(one -> stored.stream().noneMatch(old -> Arrays.equals(one, old)));
+    }
+
+    private <T> T read(ServedLab lab, byte[] zip, Reading<T> reading) throws Rejected {
         openArchives.acquireUninterruptibly();
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Path file = Files.write(temporary.folder().resolve("upload.zip"), zip);
-            return store.keepingTexts(grader.intake(lab.assignment().lab())).receive(file.toString());
+            return reading.of(grader.intake(lab.assignment().lab()), file.toString());
         } catch (IOException | DiskFailure e) {
             throw new UncheckedIOException(new IOException("an upload cannot be unpacked: " + e.getMessage(), e));
         } finally {
@@ -209,7 +229,7 @@ public final class UploadDesk {
     }
 
     /** A retry comes before every refusal, so that a client that has missed its receipt always gets it. */
-    private Answer decide(CourseView view, ServedLab lab, Request request, Intake.Received received) {
+    private Answer decide(CourseView view, ServedLab lab, Request request, Intake.Received received) throws Rejected {
         String account = request.owner().key();
         Optional<StudentWork> all =
                 view.student(request.owner()).map(person -> new StudentWork(view, store, person, request.time()));
@@ -233,7 +253,7 @@ public final class UploadDesk {
                 : earlier.stream()
                         .filter(one -> one.receivedAt().equals(row.receivedAt()))
                         .findFirst();
-        if (repeated.filter(one -> isSameWork(one, row)).isPresent()) {
+        if (repeated.isPresent() && isSameWork(repeated.get(), row) && !addsDocuments(lab, request.zip(), repeated.get())) {
             return stored(request, repeated.get(), true);
         }
 

@@ -68,14 +68,14 @@ class UploadDeskTest {
 
     @Test
     void onlyAnUploadThatEqualsTheLatestIsARetry() {
-        byte[] withReadme = ServedFixture.project("int points = 60;")
-                .add("README.md", "Hello")
+        byte[] withPom = ServedFixture.project("int points = 60;")
+                .add("pom.xml", "Hello")
                 .zipped();
         byte[] withDesign = ServedFixture.project("int points = 60;")
                 .add("src/design/answer.md", "Because of the quorum.")
                 .zipped();
 
-        List<Boolean> retries = Stream.of(zip(60), zip(70), zip(60), withReadme, withDesign, withDesign)
+        List<Boolean> retries = Stream.of(zip(60), zip(70), zip(60), withPom, withDesign, withDesign)
                 .map(one -> isRetry(send(one)))
                 .toList();
 
@@ -220,5 +220,33 @@ class UploadDeskTest {
         assertTrue(isRetry(desk.acceptFor(prof, "ada", LAB, zip(60), DUE, "By email.")));
         assertEquals(Optional.of(DUE), attempts().getFirst().submittedAt());
         assertEquals("60", server.folder.exportedByStudent().get("ada"));
+    }
+
+    @Test
+    void aNewReportIsNoRetryButLeavingItOutIs() {
+        send(zip(60));
+
+        assertFalse(isRetry(send(ServedFixture.project("int points = 60;").add("report.pdf", "%PDF").zipped())));
+        assertTrue(isRetry(send(zip(60))));
+    }
+
+    @Test
+    void aHoldAfterTheFirstUploadRefusesNoUpload() throws Exception {
+        send(zip(60));
+        server.settle();
+        server.stops.put(LAB, "it contains the solution to an open lab");
+        server.restart();
+
+        assertFalse(server.course().view().isReleased(LAB, server.now()));
+        assertFalse(isRetry(send("bo", LAB, zip(70), "")));
+    }
+
+    @Test
+    void anUploadOfAWithdrawnRunCanBeSentAgain() {
+        send(zip(60));
+        server.folder.decide(new Decision.WithdrawRun(attempts().getFirst().provenance().run().number()));
+        server.course().step();
+
+        assertFalse(isRetry(send(zip(60))));
     }
 }
