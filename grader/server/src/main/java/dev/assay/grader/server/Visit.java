@@ -55,13 +55,22 @@ final class Visit {
 
     /** Finds the member. The API ignores cookies, and pages ignore tokens. */
     void identify() {
+        visitor = memberIn(view);
+    }
+
+    private Optional<Member> memberIn(CourseView current) {
         Optional<String> key = isApi()
                 ? header("Authorization")
                         .filter(value -> value.regionMatches(true, 0, "Bearer ", 0, 7))
                         .flatMap(value ->
                                 course.signIns().keyOfToken(value.substring(7).strip()))
                 : cookie(SESSION).flatMap(course.signIns()::keyOfSession);
-        visitor = key.flatMap(view.members()::withKey);
+        return key.flatMap(current.members()::withKey);
+    }
+
+    /** A student's name or address may have changed meanwhile, but not what a member of staff may do. */
+    private boolean keepsAccess(Member before) {
+        return memberIn(course.view()).filter(now -> now instanceof Member.Student || now.equals(before)).isPresent();
     }
 
     boolean isApi() {
@@ -128,6 +137,10 @@ final class Visit {
             readingTime = Optional.of(Duration.between(start, course.clock().instant()));
             if (body.length > maxBodyBytes) {
                 throw tooLarge(maxBodyBytes);
+            }
+            // A slow sender could otherwise outlast the end of their session.
+            if (visitor.isPresent() && !keepsAccess(visitor.get())) {
+                throw new Rejection(Rejection.Kind.UNAUTHORIZED, "Your access has changed, so nothing was stored.");
             }
             return body;
         } catch (IOException _) {

@@ -193,4 +193,23 @@ class RequestLimitsTest {
                         .get("error")
                         .getAsString());
     }
+
+    @Test
+    void aSessionThatEndsWhileItsFormArrivesCreatesNoToken() throws IOException {
+        TestClient ada = web.browser("ada");
+        String session = ada.cookies.get("assay-session");
+        String body = "_token=" + ada.formToken();
+        String head = "POST /tokens HTTP/1.1\r\nHost: localhost\r\nOrigin: http://localhost\r\n"
+                + "Cookie: assay-session=" + session + "\r\nExpect: 100-continue\r\n"
+                + "Content-Length: " + body.length() + "\r\nContent-Type: application/x-www-form-urlencoded\r\n\r\n";
+        try (Socket socket = new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), web.server.port())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(head.getBytes(UTF_8));
+            String proceed = "HTTP/1.1 100 Continue\r\n\r\n";
+            assertEquals(proceed, new String(socket.getInputStream().readNBytes(proceed.length()), UTF_8));
+            web.course.course().signIns().closeSession(session);
+            socket.getOutputStream().write(body.getBytes(UTF_8));
+            assertEquals("HTTP/1.1 401", new String(socket.getInputStream().readNBytes(12), UTF_8));
+        }
+    }
 }

@@ -173,7 +173,14 @@ final class ServerPagesIT {
         run("class", "invite", "--student", "prof", "--out", "again.csv");
         await("fetch('/sign-in', {method: 'POST', body: new URLSearchParams({link: '%s'})})"
                 .formatted(link("again.csv", "prof")));
+        awaitText(".item .problem", "from an earlier session");
+        JsonElement instructor = browser.call("Storage.getCookies", Map.of()).get("cookies");
+        browser.call("Network.clearBrowserCookies", Map.of());
+        run("class", "invite", "--student", "ta", "--out", "again.csv");
+        await("fetch('/sign-in', {method: 'POST', body: new URLSearchParams({link: '%s'})})"
+                .formatted(link("again.csv", "ta")));
         awaitText(".item .saved", "Saved");
+        browser.call("Storage.setCookies", Map.of("cookies", instructor));
     }
 
     private void publishesAndAnswersARequest() throws Exception {

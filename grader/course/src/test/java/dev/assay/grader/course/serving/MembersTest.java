@@ -121,4 +121,14 @@ class MembersTest {
         assertTrue(members.mayMark((Member.Staff) course.member("prof"), "chat", "ben"));
         assertFalse(members.mayMark((Member.Staff) course.member("prof"), "chat", "unknown"));
     }
+
+    @Test
+    void twoListedStudentsWhoAreOnlyGuessedToBeOneGetNoAccess() throws Exception {
+        course.record(STAFF, ADA, "ada2,Ada Quill,other@example.org,Tue");
+        download(new Fact("ada2", Fact.Kind.EMAIL, "ada@example.org"));
+        assertEquals(List.of("prof", "tutor"), ids());
+
+        course.decisions().separate("ada", "ada2", "Two students.");
+        assertEquals(List.of("ada", "ada2", "prof", "tutor"), ids());
+    }
 }

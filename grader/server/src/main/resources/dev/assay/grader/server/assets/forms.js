@@ -24,8 +24,11 @@ export const post = async (address, body) => {
   const response = await send();
   if (response.status !== 403) return response;
   // The visitor may have signed in again in another tab. The refusal's page has the new session's token.
-  const token = (await parse(response.clone())).querySelector('[name="_token"]')?.value;
-  if (!token || token === body.get('_token')) return response;
+  // If another member has signed in there, the form would be sent in their name.
+  const page = await parse(response.clone());
+  const memberOf = (root) => root.querySelector('.account')?.dataset.member;
+  const token = page.querySelector('[name="_token"]')?.value;
+  if (!token || token === body.get('_token') || memberOf(page) !== memberOf(document)) return response;
   document.querySelectorAll('[name="_token"]').forEach((field) => { field.value = token; });
   return send();
 };
