@@ -295,11 +295,11 @@ public final class Skeleton {
         return differences;
     }
 
-    /** A newer library, Maven plugin or JVM option in Assay does not make a pack's skeleton out of date. */
+    /** A newer library, Maven plugin, JVM option or comment in Assay does not make a pack's skeleton out of date. */
     private String compared(String path, String text) {
         return path.equals("pom.xml") && !isInAssaysCheckout()
                 ? text.replaceAll("<version>\\d+\\.[\\w.-]+</version>", "<version/>")
-                        .replaceAll("(?s)(\\s*<!--[^>]*-->)*\\s*<argLine>.*?</argLine>", "")
+                        .replaceAll("(?s)\\s*(<!--.*?-->|<argLine>.*?</argLine>)", "")
                 : text;
     }
 
