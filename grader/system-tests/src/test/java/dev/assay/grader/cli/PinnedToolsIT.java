@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Jars;
 import dev.assay.grader.input.junit.PinnedTools;
 import java.nio.charset.StandardCharsets;
@@ -138,5 +139,37 @@ class PinnedToolsIT {
         for (String part : List.of("<annotationProcessorPaths>", "junit-vintage-engine", "-Duser.language=en")) {
             assertTrue(files.get("pom.xml").contains(part), part);
         }
+    }
+
+    @Test
+    void generatedCodeNeedsNoCoverageAndHidesNoBannedMethod() throws Exception {
+        Path pack = folder.resolve("strict-pack");
+        new Bundle().addAll("", folder.resolve("pack")).writeFolder(pack);
+        Path manifest = pack.resolve("labs/bill/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replaceFirst("\\{", """
+                { "studentTests": [{"id": "T1", "kind": "branch-coverage", "points": 5}],
+                  "codeRules": [{"id": "R1", "kind": "banned", "methods": ["java.lang.String#strip"], "points": 5}],
+                """));
+        List<String> edits = List.of(
+                "@Getter => @EqualsAndHashCode @Getter",
+                "class Bill { => class Bill { interface Strips { String strip(); } static class Box {\n"
+                        + "@lombok.experimental.Delegate(types = Strips.class) String text = \"\";\n}",
+                "return cents => new Box().strip(); return cents");
+        JUnitProject.write(folder.resolve("strict/src/main/java"), JUnitProject.solution(JUnitProject.files(PROJECT), edits));
+        JUnitProject.write(folder.resolve("strict/src/test/java"), Map.of("OwnTest.java", """
+                import org.junit.jupiter.api.*;
+                class OwnTest {
+                    @Test void both() {
+                        Bill bill = Bill.builder().cents(4).build();
+                        bill.share(2);
+                        Assertions.assertThrows(Exception.class, () -> bill.share(0));
+                    }
+                }
+                """));
+
+        Program.Result result = new Program(folder).run("grade bill strict --labs strict-pack --out strict-out".split(" "));
+
+        String printed = (result.out() + result.err()).replaceAll("\\s+", " ");
+        assertTrue(printed.contains("4 of 5 tests passed") && printed.contains("uses java.lang.String.strip"), printed);
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.core.studenttests;
 
 import dev.assay.grader.bytecode.compile.Compiled;
+import dev.assay.grader.input.io.JavaLexer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.jacoco.core.data.ExecutionDataStore;
 import org.jacoco.core.instr.Instrumenter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -113,19 +115,33 @@ final class JacocoCoverage {
         return lines;
     }
 
-    /** JaCoCo skips code with an annotation such as {@code Generated}. Only the course's files may use that. */
+    /** JaCoCo skips code with an annotation such as {@code Generated}. Only the course's files and Lombok may use that. */
     private byte[] unfiltered(byte[] classFile) {
         ClassNode type = ClassTrees.read(classFile);
         if (program.isGiven(type.name.replace('/', '.'))) {
             return classFile;
         }
+        boolean keepsMarks = isMarkedOnlyByLombok(type);
         type.visibleAnnotations = null;
-        type.invisibleAnnotations = null;
+        type.invisibleAnnotations = keepsMarks ? lomboksMarks(type.invisibleAnnotations) : null;
         for (MethodNode method : type.methods) {
             method.visibleAnnotations = null;
-            method.invisibleAnnotations = null;
+            method.invisibleAnnotations = keepsMarks ? lomboksMarks(method.invisibleAnnotations) : null;
         }
         return ClassTrees.write(type);
+    }
+
+    /** Whether the class's source never names {@code Generated}, so that the student has set no such mark. */
+    private boolean isMarkedOnlyByLombok(ClassNode type) {
+        String path = program.sources().get(type.name.replace('/', '.'));
+        return program.files().stream()
+                .filter(file -> file.path().equals(path))
+                .anyMatch(file -> JavaLexer.words(file.text())
+                        .noneMatch(word -> word.replaceAll("\\p{javaIdentifierIgnorable}", "").equals("Generated")));
+    }
+
+    private static List<AnnotationNode> lomboksMarks(List<AnnotationNode> all) {
+        return all == null ? null : all.stream().filter(one -> one.desc.equals("Llombok/Generated;")).toList();
     }
 
     /** The result is empty for a synthetic class. */

@@ -76,7 +76,10 @@ final class SourceText {
 
     /** Whether the author has written a use. The compiler adds others, such as the calls of a for-each loop. */
     boolean mentions(Use use, int line) {
-        return mentions.getOrDefault(use.word(), List.of()).stream().anyMatch(tree -> spans(tree, line));
+        // Lombok writes the calls of a delegate at its annotation.
+        return Stream.of(use.word(), "Delegate")
+                .flatMap(word -> mentions.getOrDefault(word, List.of()).stream())
+                .anyMatch(tree -> spans(tree, line));
     }
 
     /** Where a method uses a constant. Its class file has only the value. */
