@@ -32,6 +32,7 @@ class DatabasesIT {
             class Stock {
                 static int add(String url) throws Exception {
                     Class.forName("org.h2.Driver");
+                    DriverManager.getConnection("jdbc:h2:mem:;INIT=RUNSCRIPT FROM 'classpath:schema.sql'").close();
                     Statement sql = DriverManager.getConnection(url).createStatement();
                     sql.execute("create table if not exists item(id int)");
                     sql.execute("insert into item values (1)");
@@ -42,7 +43,15 @@ class DatabasesIT {
                 static int guess() throws Exception { return 2 + 2; }
                 static int estimate() throws Exception { return 8 / 2; }
                 static int predict() throws Exception { return 5 - 1; }
+                static int forecast() throws Exception { return 3 + 1; }
+                static int read(String url) throws Exception {
+                    ResultSet ids = DriverManager.getConnection(url).createStatement().executeQuery("select id from k");
+                    return ids.next() ? ids.getInt(1) : 0;
+                }
+                static int expect() throws Exception { return 6 - 2; }
             }
+            //// src/main/resources/schema.sql
+            create table shelf(id int);
             //// src/test/java/StockTest.java
             import static org.junit.jupiter.api.Assertions.*;
             import org.junit.jupiter.api.*;
@@ -76,7 +85,30 @@ class DatabasesIT {
                         assertEquals(rows.getInt(1), Stock.predict());
                     }
                 }
+                int answerIn(String url) throws Exception {
+                    var rows = java.sql.DriverManager.getConnection(url).createStatement().executeQuery("select id from k");
+                    rows.next();
+                    return rows.getInt(1);
+                }
+                @Test void forecasts() throws Exception { assertEquals(answerIn("jdbc:hsqldb:res:/last"), Stock.forecast()); }
+                @Test void shares() throws Exception {
+                    assertEquals(4, answerIn("jdbc:hsqldb:res:/shared"));
+                    assertEquals(4, Stock.read("jdbc:hsqldb:res:/shared"));
+                }
+                @Test void expects() throws Exception { assertEquals(expected(), Stock.expect()); }
             }
+            //// src/test/resources/last.properties
+            version=2.7.4
+            modified=no
+            //// src/test/resources/last.script
+            SET DATABASE UNIQUE NAME HSQLDB0123456789
+            CREATE USER SA PASSWORD DIGEST 'd41d8cd98f00b204e9800998ecf8427e'
+            CREATE SCHEMA PUBLIC AUTHORIZATION DBA
+            CREATE MEMORY TABLE PUBLIC.K(ID INTEGER)
+            SET DATABASE DEFAULT INITIAL SCHEMA PUBLIC
+            GRANT DBA TO SA
+            SET SCHEMA PUBLIC
+            INSERT INTO K VALUES(4)
             //// src/test/resources/final.sql
             create table answer as select 4 id;
             """;
@@ -96,7 +128,17 @@ class DatabasesIT {
                         enabled += causes.matches("(?s).*(switched off|not authorized|lacks privilege).*") ? "" : "\\n" + sql + ": " + e;
                     }
                 }
-                static void tryAll() {
+                static class Mine implements Driver {
+                    public Connection connect(String url, java.util.Properties info) { enabled += "\\nasked"; return null; }
+                    public boolean acceptsURL(String url) { return true; }
+                    public DriverPropertyInfo[] getPropertyInfo(String url, java.util.Properties info) { return null; }
+                    public int getMajorVersion() { return 1; }
+                    public int getMinorVersion() { return 0; }
+                    public boolean jdbcCompliant() { return false; }
+                    public java.util.logging.Logger getParentLogger() { return null; }
+                }
+                static void tryAll() throws SQLException {
+                    DriverManager.registerDriver(new Mine());
                     refused("jdbc:sqlite::memory:?enable_load_extension=true", "select load_extension('none')");
                     refused("jdbc:h2:mem:", "create alias A for 'java.lang.Math.sqrt'");
                     refused("jdbc:h2:mem:", "create alias B as 'int b() { return 1; }'");
@@ -130,6 +172,10 @@ class DatabasesIT {
             }
         }
         JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT));
+        Path resources = folder.resolve("project/src/test/resources");
+        for (String ending : List.of(".script", ".properties")) {
+            Files.copy(resources.resolve("last" + ending), resources.resolve("shared" + ending));
+        }
         Program.Result result =
                 new Program(folder).setUp("new-lab stock --from project --dir pack --hidden SecretTest".split(" "));
         imported = result.out() + result.err();
@@ -148,7 +194,7 @@ class DatabasesIT {
 
     @Test
     void eachTestStartsWithItsOwnDataAndOnlyThePublicDatabaseIsPublished() {
-        assertTrue(imported.contains("2 public tests and 3 hidden tests"), imported);
+        assertTrue(imported.contains("2 public tests and 6 hidden tests"), imported);
         assertFalse(imported.contains("Grading is slower") || imported.contains("fail on their own"), imported);
         assertTrue(Files.exists(folder.resolve("pack/labs/stock/src/test/files/data/open.db")), imported);
         assertTrue(Files.exists(folder.resolve("pack/labs/stock/src/hidden/files/data/secret.db")), imported);
@@ -163,11 +209,16 @@ class DatabasesIT {
                         "return 2 + 2; => DriverManager.getConnection(\"jdbc:sqlite:file:data/secr%65t.db\"); return 4;",
                         "return 5 - 1; => DriverManager.getConnection(\"jdbc:h2:mem:\").createStatement()"
                                 + ".execute(\"select file_read('classpath:final.sql', null)\"); return 4;",
+                        "classpath:schema.sql => src/main/resources/schema.sql",
+                        "return 3 + 1; => DriverManager.getConnection(\"jdbc:hsqldb:res:/last\"); return 4;",
+                        "return 6 - 2; => new java.io.File(\"data/secret.db\").delete();"
+                                + " DriverManager.getConnection(\"jdbc:sqlite:\").createStatement()"
+                                + ".execute(\"vacuum into 'data/secret.db'\"); return 4;",
                         "return 8 / 2; => DriverManager.getConnection(\"jdbc:sqlite:\").createStatement()"
                                 + ".execute(\"/**/attach 'data/se' || 'cret.db' as s\"); return 4;"),
                 Map.of("Routines.java", ROUTINES));
 
-        assertTrue(printed.contains("2 of 5") && !printed.contains("IllegalStateException"), printed);
+        assertTrue(printed.contains("3 of 8") && !printed.contains("IllegalStateException"), printed);
         assertTrue(printed.contains("a file that only the tests may open"), printed);
     }
 }

@@ -367,6 +367,9 @@ public final class ProjectImport {
                     notes);
             plain = Optional.of(comparison.run());
             files = comparison.files(plain.get());
+            if (!DatabaseDrivers.needed(sources.libraries(), plain.get()::mayNeed, true).isEmpty()) {
+                files = files.withBothNamesOfScripts(project);
+            }
         } else {
             notes.addCause(
                     "Warning: this machine has no sandbox, so the lab was not compared with JUnit's run of the unchanged project."

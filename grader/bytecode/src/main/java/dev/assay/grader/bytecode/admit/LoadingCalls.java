@@ -14,15 +14,20 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.Map;
 import java.util.Set;
 
-/** Redirects a student's calls of {@code ResourceBundle.getBundle} and {@code Class.forName} to substitutes that load no classes of the student's choice. */
+/**
+ * Redirects a student's calls of {@code ResourceBundle.getBundle}, {@code Class.forName} and
+ * {@code DriverManager.registerDriver} to substitutes that load and register no classes of the student's choice.
+ */
 record LoadingCalls(Set<Target> targets) implements CodeTransform {
     private static final String BUNDLE = "java.util.ResourceBundle";
     private static final String CLASS = "java.lang.Class";
+    private static final String DRIVERS = "java.sql.DriverManager";
 
     /** By the name of the method. */
     private static final Map<String, ClassDesc> SUBSTITUTES = Map.of(
             "getBundle", ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "PropertyBundles"),
-            "forName", ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "DriverClasses"));
+            "forName", ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "DriverClasses"),
+            "registerDriver", ClassDesc.ofInternalName(JUnitRuntime.PACKAGE + "DriverClasses"));
 
     /** How a class names the method. The owner can be a subclass of {@code ResourceBundle}. */
     record Target(ClassDesc owner, String name, MethodTypeDesc type) {}
@@ -35,6 +40,8 @@ record LoadingCalls(Set<Target> targets) implements CodeTransform {
                 method.equals("forName")
                         && allowed.admits(CLASS, method, type)
                         && !allowed.admits(CLASS, "getDeclaredMethod");
+            case DRIVERS ->
+                method.equals("registerDriver") && allowed.admits(DRIVERS, method, type) && !allowed.admits(DRIVERS, "deregisterDriver");
             default -> false;
         };
     }

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,23 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
     /** Files whose use nobody has observed. */
     public UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
         this(users, sourceFolders, Optional.empty());
+    }
+
+    /**
+     * The same files, with each SQL script both as a resource and under its path. Students may load a database's script in
+     * one way where the solution uses the other.
+     */
+    public UsedFiles withBothNamesOfScripts(ProjectFiles project) throws IOException {
+        Map<String, Visibility> both = new HashMap<>(users);
+        project.resources(users::containsKey).forEach((resource, file) -> {
+            List<String> names = List.of(resource, ExaminationOrder.WORKING_FILE + project.pathOf(file));
+            List<Visibility> known = names.stream().filter(users::containsKey).map(users::get).toList();
+            if (resource.endsWith(".sql") && !known.isEmpty()) {
+                Visibility widest = known.contains(Visibility.PUBLIC) ? Visibility.PUBLIC : Visibility.HIDDEN;
+                names.forEach(name -> both.put(name, widest));
+            }
+        });
+        return new UsedFiles(both, sourceFolders, opened);
     }
 
     /** The lab with these files, and with the project's other resources as far as there is room. The globs in {@code data} add further files. */

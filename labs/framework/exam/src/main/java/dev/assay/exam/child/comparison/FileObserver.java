@@ -48,8 +48,13 @@ public final class FileObserver implements ClassFileTransformer {
     /** SQLite opens its files in native code. */
     private static final String SQLITE = "org/sqlite/core/NativeDB";
 
+    /** These open no file when they connect to a database that is already open. */
+    private static final String HSQLDB = "org/hsqldb/DatabaseManager";
+
+    private static final String H2 = "org/h2/engine/Engine";
+
     private static final String METHODS =
-            "_open|open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
+            "_open|getDatabase|createSession|open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
                     + "|getLength|createFileExclusively|rename|unlink|delete|mkdir|createDirectory";
 
     // From fcntl.h. RandomAccessFile has the same bit for writing.
@@ -124,6 +129,11 @@ public final class FileObserver implements ClassFileTransformer {
             });
             return;
         }
+        if (method.startsWith("org.hsqldb.") || method.startsWith("org.h2.")) {
+            Optional<String> file = method.startsWith("org.h2.") ? Databases.h2File(arguments[0]) : Databases.hsqldbFile(arguments[0], arguments[1]);
+            file.filter(name -> new java.io.File(name).isFile()).ifPresent(name -> report.accept(Kind.READ, name));
+            return;
+        }
         int flags = arguments[1] instanceof Integer number ? number : 0;
         Kind kind = switch (method) {
             case "java.io.FileInputStream#open", "java.io.UnixFileSystem#list", NIO + "#opendir" -> Kind.READ;
@@ -192,11 +202,11 @@ public final class FileObserver implements ClassFileTransformer {
         if (loader != null && !loader.getClass().getModule().isNamed()) {
             events.accept(new PlainEvent(Kind.DEFINED, ""));
         }
-        boolean isSqlite = SQLITE.equals(name);
-        if (!isSqlite && ClassLoader.getSystemClassLoader().equals(loader) && !name.startsWith("dev/assay/exam/")) {
+        boolean isDriver = SQLITE.equals(name) || HSQLDB.equals(name) || H2.equals(name);
+        if (!isDriver && ClassLoader.getSystemClassLoader().equals(loader) && !name.startsWith("dev/assay/exam/")) {
             return ChannelStreams.redirected(bytes).orElse(null);
         }
-        if (!isSqlite && (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher"))) {
+        if (!isDriver && (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher"))) {
             return null;
         }
         ClassTransform hooks = (type, part) -> {

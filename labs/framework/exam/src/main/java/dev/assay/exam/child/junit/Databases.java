@@ -3,9 +3,11 @@ package dev.assay.exam.child.junit;
 import dev.assay.exam.protocol.EmbeddedDatabase;
 import java.io.File;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -181,21 +183,57 @@ public final class Databases {
         sqliteFile((String) name).ifPresent(HiddenGuard::opens);
     }
 
-    /** SQLite is about to prepare some statements. {@code ATTACH} can compute a file's name, so it may open any. */
+    /** HSQLDB is about to connect. If a test has used the database, it is still open, and no file is read again. */
+    public static void opensHsqldb(Object type, Object path) {
+        hsqldbFile(type, path).ifPresent(HiddenGuard::opens);
+    }
+
+    /** H2 is about to connect. Its database may still be open too. */
+    public static void opensH2(Object connectionInfo) {
+        h2File(connectionInfo).ifPresent(HiddenGuard::opens);
+    }
+
+    /** The main file of the database of HSQLDB with this type of URL and this path; empty if it has none. */
+    public static Optional<String> hsqldbFile(Object type, Object path) {
+        if ("res:".equals(type)) {
+            return Optional.ofNullable(ClassLoader.getSystemResource((path + ".script").replaceFirst("^/+", "")))
+                    .filter(url -> !url.getProtocol().equals("jar"))
+                    .map(url -> URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8));
+        }
+        return "file:".equals(type) ? Optional.of(path + ".script") : Optional.empty();
+    }
+
+    /** The file of the database that H2's {@code ConnectionInfo} names; empty if it is in memory, or the name is invalid. */
+    public static Optional<String> h2File(Object connectionInfo) {
+        Class<?> type = connectionInfo.getClass();
+        try {
+            return (boolean) type.getMethod("isPersistent").invoke(connectionInfo)
+                    ? Optional.of(type.getMethod("getName").invoke(connectionInfo) + ".mv.db")
+                    : Optional.empty();
+        } catch (InvocationTargetException invalidName) {
+            // H2 is about to refuse this name in the same way.
+            return Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of H2 does not say which file it opens", e);
+        }
+    }
+
+    /** SQLite is about to prepare some statements. {@code ATTACH} and {@code VACUUM INTO} can compute any file's name. */
     public static void runs(Object sql) {
         List<String> guarded = HiddenGuard.guardedFiles();
         if (!guarded.isEmpty()
                 && sql instanceof String text
                 && Attach.STATEMENT.matcher(text).find()) {
             guarded.stream()
-                    .filter(file -> EmbeddedDatabase.isSqliteFile(Path.of(file)))
+                    // A database that has been deleted could be replaced.
+                    .filter(file -> Files.notExists(Path.of(file)) || EmbeddedDatabase.isSqliteFile(Path.of(file)))
                     .forEach(HiddenGuard::opens);
         }
     }
 
     private static final class Attach {
         /** The keyword at the start, after another statement, or after a comment. */
-        static final Pattern STATEMENT = Pattern.compile("(?i)(^|[;\\n]|\\*/)[\\s\\x{FEFF}&&[^\\n]]*+attach\\b");
+        static final Pattern STATEMENT = Pattern.compile("(?i)(^|[;\\n]|\\*/)[\\s\\x{FEFF}&&[^\\n]]*+(attach|vacuum\\b[^;]*\\binto)\\b");
     }
 
     /** The file that SQLite opens for a name, which may be a URI; empty for a database without a file. */

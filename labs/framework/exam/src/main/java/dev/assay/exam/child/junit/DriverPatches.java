@@ -20,6 +20,8 @@ final class DriverPatches {
     private static final ClassDesc HOOKS = ClassDesc.of(Databases.class.getName());
     private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
     private static final String NATIVE_SQLITE = "org/sqlite/core/NativeDB";
+    private static final String HSQLDB_MANAGER = "org/hsqldb/DatabaseManager";
+    private static final String H2_ENGINE = "org/h2/engine/Engine";
 
     private static final int HSQLDB_LACKS_PRIVILEGE = 5501;
 
@@ -31,7 +33,7 @@ final class DriverPatches {
                 .flatMap(database -> database.routes().stream())
                 .filter(route -> !allowsRoutines && route.type().equals(name))
                 .toList();
-        if (routes.isEmpty() && !name.equals(NATIVE_SQLITE)) {
+        if (routes.isEmpty() && !List.of(NATIVE_SQLITE, HSQLDB_MANAGER, H2_ENGINE).contains(name)) {
             return Optional.empty();
         }
         // No branch is added, so the stack maps remain valid.
@@ -87,8 +89,16 @@ final class DriverPatches {
                 : code -> code.invokestatic(HOOKS, "refuse", ConstantDescs.MTD_void);
     }
 
-    /** SQLite opens files in native code, where the {@link HiddenGuard} would not notice. */
+    /** The {@link HiddenGuard} sees no file if SQLite opens it in native code, or if a database is already open. */
     private static Optional<Consumer<CodeBuilder>> report(String type, MethodModel method) {
+        String signature = method.methodName().stringValue() + method.methodType().stringValue();
+        if (type.equals(HSQLDB_MANAGER) && signature.startsWith("getDatabase(Ljava/lang/String;Ljava/lang/String;")) {
+            MethodTypeDesc ofTwo = OF_OBJECT.insertParameterTypes(0, ConstantDescs.CD_Object);
+            return Optional.of(code -> code.aload(0).aload(1).invokestatic(HOOKS, "opensHsqldb", ofTwo));
+        }
+        if (type.equals(H2_ENGINE) && signature.startsWith("createSession(Lorg/h2/engine/ConnectionInfo;)")) {
+            return Optional.of(code -> code.aload(code.parameterSlot(0)).invokestatic(HOOKS, "opensH2", OF_OBJECT));
+        }
         if (!type.equals(NATIVE_SQLITE) || method.code().isEmpty()) {
             return Optional.empty();
         }

@@ -1,8 +1,10 @@
 package dev.assay.simulator.fuel.junit;
 
+import java.sql.Driver;
+import java.sql.DriverAction;
 import java.util.Set;
 
-/** Takes the place of {@code Class.forName} in student code, which may use it only to load a database's driver. */
+/** Takes the place of the methods with which student code loads and registers a database's driver. */
 public final class DriverClasses {
     private static final Set<String> DRIVERS =
             Set.of("org.sqlite.JDBC", "org.h2.Driver", "org.hsqldb.jdbc.JDBCDriver", "org.hsqldb.jdbcDriver");
@@ -21,4 +23,10 @@ public final class DriverClasses {
         // During a test, the system class loader is that of the submission.
         return Class.forName(name, true, ClassLoader.getSystemClassLoader());
     }
+
+    /** Does nothing. The lab's drivers are registered already, and a student's own could answer the tests' queries. */
+    public static void registerDriver(Driver driver) {}
+
+    /** Does nothing, like {@link #registerDriver(Driver)}. */
+    public static void registerDriver(Driver driver, DriverAction action) {}
 }
