@@ -9,11 +9,13 @@ import com.google.gson.JsonParser;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.testing.Await;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,9 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A real {@code assay serve} for the tutorial's course, with one student's browser and script. */
+/** A real {@code assay serve} for the tutorial's course, with one student's browser and script, and the instructor's browser. */
 final class RunningServer {
     private static final Pattern URL = Pattern.compile("http://127\\.0\\.0\\.1:\\d+(?=\\D)");
     private static final Duration POLL = Duration.ofMillis(200);
@@ -37,6 +40,7 @@ final class RunningServer {
     private final HttpClient browser =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private Optional<String> cookie = Optional.empty();
+    private Optional<String> instructorCookie = Optional.empty();
     private String url;
 
     /** Starts one on a free port. */
@@ -52,6 +56,7 @@ final class RunningServer {
     RunningServer successor() throws Exception {
         RunningServer next = new RunningServer(course);
         next.cookie = cookie;
+        next.instructorCookie = instructorCookie;
         return next;
     }
 
@@ -67,18 +72,58 @@ final class RunningServer {
 
     /** Follows a student's link in links.csv. */
     void signIn(String student) throws Exception {
+        cookie = followLink(student);
+    }
+
+    /** A sign-in ends the browser's earlier session, so this one must not send the student's cookie. */
+    void signInInstructor() throws Exception {
+        Optional<String> studentCookie = cookie;
+        cookie = Optional.empty();
+        instructorCookie = followLink("instructor");
+        cookie = studentCookie;
+    }
+
+    /** Types points for design into a student's marking page, once that page has a text. */
+    void mark(String student, String awaitedText, int points) throws Exception {
+        Optional<String> studentCookie = cookie;
+        cookie = instructorCookie;
+        String path = "/marking/fines/" + student;
+        String page = pageWith(path, awaitedText);
+        String form = "item=design&value=%d&_token=%s&work=%s&seen=%s"
+                .formatted(
+                        points,
+                        attribute(page, "name=\"_token\" value"),
+                        attribute(page, "data-work"),
+                        attribute(page, "data-item=\"design\" data-seen"));
+        HttpResponse<String> answer = post(path + "/points", form);
+        assertEquals(200, answer.statusCode(), answer.body());
+        cookie = studentCookie;
+    }
+
+    /** The first value of an attribute, encoded for a form. */
+    private static String attribute(String page, String name) {
+        Matcher value = Pattern.compile(name + "=\"([^\"]*)\"").matcher(page);
+        assertTrue(value.find(), page);
+        return URLEncoder.encode(value.group(1), StandardCharsets.UTF_8);
+    }
+
+    private Optional<String> followLink(String id) throws Exception {
         assertFalse(log().contains("/sign-in#"), "the server has printed a link although it has no terminal");
         String row = Files.readAllLines(course.resolve("links.csv")).stream()
-                .filter(line -> line.startsWith(student + ","))
+                .filter(line -> line.startsWith(id + ","))
                 .findFirst()
                 .orElseThrow();
         assertTrue(row.contains(url + "/sign-in#"), "the link does not lead to this server");
-        HttpResponse<String> answer = send(request("/sign-in")
+        HttpResponse<String> answer = post("/sign-in", "link=" + row.substring(row.indexOf('#') + 1));
+        assertEquals(303, answer.statusCode(), answer.body());
+        return answer.headers().firstValue("Set-Cookie").map(header -> header.replaceFirst(";.*", ""));
+    }
+
+    private HttpResponse<String> post(String path, String form) throws Exception {
+        return send(request(path)
                 .header("Origin", url)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString("link=" + row.substring(row.indexOf('#') + 1))));
-        assertEquals(303, answer.statusCode(), answer.body());
-        cookie = answer.headers().firstValue("Set-Cookie").map(header -> header.replaceFirst(";.*", ""));
+                .POST(BodyPublishers.ofString(form)));
     }
 
     void download(String path, Path file) throws Exception {
