@@ -65,7 +65,8 @@ class ActionTest {
 
     @ParameterizedTest
     @CsvSource({"labs/chat/lab.json, true", "labs/chat/hidden.jar, false"})
-    void aLocalArchiveNeedsNoRepositoryAndIsCachedOnlyWithoutHiddenTests(String file, boolean isCached) throws Exception {
+    void aLocalArchiveNeedsNoRepositoryAndIsCachedOnlyWithoutHiddenTests(String file, boolean isCached)
+            throws Exception {
         String outputs = run("""
                 mkdir -p action any/bin any/labs/chat
                 touch release any/%s

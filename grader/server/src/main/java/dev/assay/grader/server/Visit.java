@@ -70,7 +70,9 @@ final class Visit {
 
     /** A student's name or address may have changed meanwhile, but not what a member of staff may do. */
     private boolean keepsAccess(Member before) {
-        return memberIn(course.view()).filter(now -> now instanceof Member.Student || now.equals(before)).isPresent();
+        return memberIn(course.view())
+                .filter(now -> now instanceof Member.Student || now.equals(before))
+                .isPresent();
     }
 
     boolean isApi() {

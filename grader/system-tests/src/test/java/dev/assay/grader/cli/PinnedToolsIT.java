@@ -155,7 +155,8 @@ class PinnedToolsIT {
                 "class Bill { => class Bill { interface Strips { String strip(); } static class Box {\n"
                         + "@lombok.experimental.Delegate(types = Strips.class) String text = \"\";\n}",
                 "return cents => new Box().strip(); return cents");
-        JUnitProject.write(folder.resolve("strict/src/main/java"), JUnitProject.solution(JUnitProject.files(PROJECT), edits));
+        JUnitProject.write(
+                folder.resolve("strict/src/main/java"), JUnitProject.solution(JUnitProject.files(PROJECT), edits));
         JUnitProject.write(folder.resolve("strict/src/test/java"), Map.of("OwnTest.java", """
                 import org.junit.jupiter.api.*;
                 class OwnTest {
@@ -167,7 +168,8 @@ class PinnedToolsIT {
                 }
                 """));
 
-        Program.Result result = new Program(folder).run("grade bill strict --labs strict-pack --out strict-out".split(" "));
+        Program.Result result =
+                new Program(folder).run("grade bill strict --labs strict-pack --out strict-out".split(" "));
 
         String printed = (result.out() + result.err()).replaceAll("\\s+", " ");
         assertTrue(printed.contains("4 of 5 tests passed") && printed.contains("uses java.lang.String.strip"), printed);

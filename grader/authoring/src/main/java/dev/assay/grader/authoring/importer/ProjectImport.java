@@ -367,7 +367,8 @@ public final class ProjectImport {
                     notes);
             plain = Optional.of(comparison.run());
             files = comparison.files(plain.get());
-            if (!DatabaseDrivers.needed(sources.libraries(), plain.get()::mayNeed, true).isEmpty()) {
+            if (!DatabaseDrivers.needed(sources.libraries(), plain.get()::mayNeed, true)
+                    .isEmpty()) {
                 files = files.withBothNamesOfScripts(project);
             }
         } else {

@@ -41,7 +41,9 @@ record LoadingCalls(Set<Target> targets) implements CodeTransform {
                         && allowed.admits(CLASS, method, type)
                         && !allowed.admits(CLASS, "getDeclaredMethod");
             case DRIVERS ->
-                method.equals("registerDriver") && allowed.admits(DRIVERS, method, type) && !allowed.admits(DRIVERS, "deregisterDriver");
+                method.equals("registerDriver")
+                        && allowed.admits(DRIVERS, method, type)
+                        && !allowed.admits(DRIVERS, "deregisterDriver");
             default -> false;
         };
     }

@@ -26,7 +26,7 @@ final class ProjectOptions {
             names = "--from",
             paramLabel = "PROJECT",
             description =
-                    "Import this Maven, Gradle or plain project with a solution and JUnit 4 or 5 tests, instead of"
+                    "Import this Maven, Gradle or plain project with a solution and JUnit 4, 5 or 6 tests, instead of"
                             + " starting from an example. The project is not changed. You can also name the description that an import has saved in PACK/imports. The options below need this one.")
     private Path project;
 

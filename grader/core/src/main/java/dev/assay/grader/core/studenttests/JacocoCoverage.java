@@ -137,11 +137,16 @@ final class JacocoCoverage {
         return program.files().stream()
                 .filter(file -> file.path().equals(path))
                 .anyMatch(file -> JavaLexer.words(file.text())
-                        .noneMatch(word -> word.replaceAll("\\p{javaIdentifierIgnorable}", "").equals("Generated")));
+                        .noneMatch(word -> word.replaceAll("\\p{javaIdentifierIgnorable}", "")
+                                .equals("Generated")));
     }
 
     private static List<AnnotationNode> lomboksMarks(List<AnnotationNode> all) {
-        return all == null ? null : all.stream().filter(one -> one.desc.equals("Llombok/Generated;")).toList();
+        return all == null
+                ? null
+                : all.stream()
+                        .filter(one -> one.desc.equals("Llombok/Generated;"))
+                        .toList();
     }
 
     /** The result is empty for a synthetic class. */

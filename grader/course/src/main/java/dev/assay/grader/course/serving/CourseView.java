@@ -61,7 +61,12 @@ public record CourseView(
             return true;
         }
         boolean hasWork = labs.containsKey(labId) && ledger.labs().contains(labId);
-        return hasWork && course.publications().get(labId).release().filter(date -> date.toInstant().isAfter(now)).isEmpty();
+        return hasWork
+                && course.publications()
+                        .get(labId)
+                        .release()
+                        .filter(date -> date.toInstant().isAfter(now))
+                        .isEmpty();
     }
 
     /** The person on the class list that a member is; empty for staff, and for a student who has left. */

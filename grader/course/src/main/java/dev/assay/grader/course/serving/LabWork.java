@@ -102,7 +102,10 @@ final class LabWork {
                 .filter(visibleUploads()::contains)
                 .filter(last -> attemptOf(last).flatMap(Attempt::withdrawal).isEmpty())
                 // An upload that has a score but is no attempt belongs to a withdrawn run.
-                .filter(last -> attemptOf(last).isPresent() || view.ledger().tried(lab.name(), StoredResults.submission(last)).isEmpty())
+                .filter(last -> attemptOf(last).isPresent()
+                        || view.ledger()
+                                .tried(lab.name(), StoredResults.submission(last))
+                                .isEmpty())
                 .filter(last -> attempts.stream()
                         .flatMap(one -> one.storedAt().stream())
                         .noneMatch(last.receivedAt()::isBefore));

@@ -34,7 +34,9 @@ public final class Members {
             boolean looksLikeStaff = own.stream().anyMatch(key -> key.startsWith(Member.Staff.KEY_PREFIX));
             // Two listed students whom only a guess has joined would see each other's work.
             boolean isGuessed = listed.size() > 1
-                    && ledger.classList().notices().stream().anyMatch(notice -> notice.isJoined() && notice.people().contains(person));
+                    && ledger.classList().notices().stream()
+                            .anyMatch(notice ->
+                                    notice.isJoined() && notice.people().contains(person));
             if (!listed.isEmpty() && !ledger.isDropped(person.id()) && !looksLikeStaff && !isGuessed) {
                 // Students may have typed the addresses in a download, so only the class list's count here.
                 String email = listed.stream()

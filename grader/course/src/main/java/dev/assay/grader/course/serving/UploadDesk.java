@@ -211,9 +211,11 @@ public final class UploadDesk {
         if (earlier.sha256().equals(Sha256.hex(zip))) {
             return false;
         }
-        Reading<Collection<byte[]>> documents = (intake, file) -> intake.documents(file, true).files().values();
+        Reading<Collection<byte[]>> documents =
+                (intake, file) -> intake.documents(file, true).files().values();
         Collection<byte[]> stored = read(lab, store.uploads().archive(earlier.id()), documents);
-        return read(lab, zip, documents).stream().anyMatch(one -> stored.stream().noneMatch(old -> Arrays.equals(one, old)));
+        return read(lab, zip, documents).stream()
+                .anyMatch(one -> stored.stream().noneMatch(old -> Arrays.equals(one, old)));
     }
 
     private <T> T read(ServedLab lab, byte[] zip, Reading<T> reading) throws Rejected {
@@ -253,7 +255,9 @@ public final class UploadDesk {
                 : earlier.stream()
                         .filter(one -> one.receivedAt().equals(row.receivedAt()))
                         .findFirst();
-        if (repeated.isPresent() && isSameWork(repeated.get(), row) && !addsDocuments(lab, request.zip(), repeated.get())) {
+        if (repeated.isPresent()
+                && isSameWork(repeated.get(), row)
+                && !addsDocuments(lab, request.zip(), repeated.get())) {
             return stored(request, repeated.get(), true);
         }
 

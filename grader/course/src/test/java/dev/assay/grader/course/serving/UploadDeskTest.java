@@ -226,7 +226,9 @@ class UploadDeskTest {
     void aNewReportIsNoRetryButLeavingItOutIs() {
         send(zip(60));
 
-        assertFalse(isRetry(send(ServedFixture.project("int points = 60;").add("report.pdf", "%PDF").zipped())));
+        assertFalse(isRetry(send(ServedFixture.project("int points = 60;")
+                .add("report.pdf", "%PDF")
+                .zipped())));
         assertTrue(isRetry(send(zip(60))));
     }
 
@@ -244,7 +246,8 @@ class UploadDeskTest {
     @Test
     void anUploadOfAWithdrawnRunCanBeSentAgain() {
         send(zip(60));
-        server.folder.decide(new Decision.WithdrawRun(attempts().getFirst().provenance().run().number()));
+        server.folder.decide(new Decision.WithdrawRun(
+                attempts().getFirst().provenance().run().number()));
         server.course().step();
 
         assertFalse(isRetry(send(zip(60))));

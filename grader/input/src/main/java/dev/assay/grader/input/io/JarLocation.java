@@ -28,7 +28,9 @@ public final class JarLocation {
             if (url.openConnection() instanceof JarURLConnection jar) {
                 return Path.of(jar.getJarFileURL().toURI());
             }
-            return Path.of(url.toURI()).resolve("../".repeat(Path.of(name).getNameCount())).normalize();
+            return Path.of(url.toURI())
+                    .resolve("../".repeat(Path.of(name).getNameCount()))
+                    .normalize();
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException("the jar of " + type.getName() + " cannot be found", e);
         }

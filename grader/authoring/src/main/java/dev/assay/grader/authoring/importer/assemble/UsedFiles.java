@@ -60,7 +60,8 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
         Map<String, Visibility> both = new HashMap<>(users);
         project.resources(users::containsKey).forEach((resource, file) -> {
             List<String> names = List.of(resource, ExaminationOrder.WORKING_FILE + project.pathOf(file));
-            List<Visibility> known = names.stream().filter(users::containsKey).map(users::get).toList();
+            List<Visibility> known =
+                    names.stream().filter(users::containsKey).map(users::get).toList();
             if (resource.endsWith(".sql") && !known.isEmpty()) {
                 Visibility widest = known.contains(Visibility.PUBLIC) ? Visibility.PUBLIC : Visibility.HIDDEN;
                 names.forEach(name -> both.put(name, widest));

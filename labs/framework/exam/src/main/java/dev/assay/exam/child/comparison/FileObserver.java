@@ -130,7 +130,9 @@ public final class FileObserver implements ClassFileTransformer {
             return;
         }
         if (method.startsWith("org.hsqldb.") || method.startsWith("org.h2.")) {
-            Optional<String> file = method.startsWith("org.h2.") ? Databases.h2File(arguments[0]) : Databases.hsqldbFile(arguments[0], arguments[1]);
+            Optional<String> file = method.startsWith("org.h2.")
+                    ? Databases.h2File(arguments[0])
+                    : Databases.hsqldbFile(arguments[0], arguments[1]);
             file.filter(name -> new java.io.File(name).isFile()).ifPresent(name -> report.accept(Kind.READ, name));
             return;
         }

@@ -233,7 +233,8 @@ public final class Databases {
 
     private static final class Attach {
         /** The keyword at the start, after another statement, or after a comment. */
-        static final Pattern STATEMENT = Pattern.compile("(?i)(^|[;\\n]|\\*/)[\\s\\x{FEFF}&&[^\\n]]*+(attach|vacuum\\b[^;]*\\binto)\\b");
+        static final Pattern STATEMENT =
+                Pattern.compile("(?i)(^|[;\\n]|\\*/)[\\s\\x{FEFF}&&[^\\n]]*+(attach|vacuum\\b[^;]*\\binto)\\b");
     }
 
     /** The file that SQLite opens for a name, which may be a URI; empty for a database without a file. */

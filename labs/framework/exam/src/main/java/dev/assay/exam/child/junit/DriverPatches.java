@@ -33,7 +33,8 @@ final class DriverPatches {
                 .flatMap(database -> database.routes().stream())
                 .filter(route -> !allowsRoutines && route.type().equals(name))
                 .toList();
-        if (routes.isEmpty() && !List.of(NATIVE_SQLITE, HSQLDB_MANAGER, H2_ENGINE).contains(name)) {
+        if (routes.isEmpty()
+                && !List.of(NATIVE_SQLITE, HSQLDB_MANAGER, H2_ENGINE).contains(name)) {
             return Optional.empty();
         }
         // No branch is added, so the stack maps remain valid.
@@ -91,7 +92,8 @@ final class DriverPatches {
 
     /** The {@link HiddenGuard} sees no file if SQLite opens it in native code, or if a database is already open. */
     private static Optional<Consumer<CodeBuilder>> report(String type, MethodModel method) {
-        String signature = method.methodName().stringValue() + method.methodType().stringValue();
+        String signature =
+                method.methodName().stringValue() + method.methodType().stringValue();
         if (type.equals(HSQLDB_MANAGER) && signature.startsWith("getDatabase(Ljava/lang/String;Ljava/lang/String;")) {
             MethodTypeDesc ofTwo = OF_OBJECT.insertParameterTypes(0, ConstantDescs.CD_Object);
             return Optional.of(code -> code.aload(0).aload(1).invokestatic(HOOKS, "opensHsqldb", ofTwo));
