@@ -55,13 +55,15 @@ public record CourseView(
                         .isEmpty();
     }
 
-    /** Whether students may use an assignment's page. A hold after work has arrived withholds only its files. */
+    /** Whether students may use an assignment's page. Once work has arrived, a hold for a solution withholds only its files. */
     public boolean isShown(String labId, Instant now) {
         if (isReleased(labId, now)) {
             return true;
         }
-        boolean hasWork = labs.containsKey(labId) && ledger.labs().contains(labId);
-        return hasWork
+        boolean staysOpen = labs.containsKey(labId)
+                && !labs.get(labId).isStopped()
+                && ledger.labs().contains(labId);
+        return staysOpen
                 && course.publications()
                         .get(labId)
                         .release()

@@ -11,11 +11,17 @@ import java.util.Optional;
  *
  * @param inputs identify the scores that are made now
  * @param whyHeld why students must not get it, whatever its release date is; only for staff
+ * @param isStopped whether the lab itself must not be published, so that even its results could reveal tests
  * @param isOver whether nobody can earn points from its hidden tests any more
  * @param audience how much students see of hidden failures
  */
 public record ServedLab(
-        Assignment assignment, GradeInputs inputs, Optional<String> whyHeld, boolean isOver, Audience audience) {
+        Assignment assignment,
+        GradeInputs inputs,
+        Optional<String> whyHeld,
+        boolean isStopped,
+        boolean isOver,
+        Audience audience) {
 
     /** The assignment's name. */
     public String name() {

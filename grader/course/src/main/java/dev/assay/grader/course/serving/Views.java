@@ -136,6 +136,7 @@ final class Views {
                                 loaded.get(name),
                                 live.inputs(name),
                                 Optional.ofNullable(held.get(name)),
+                                live.labs().stops().containsKey(name),
                                 isOver,
                                 isFull ? Audience.STUDENT_FULL : Audience.STUDENT));
             }

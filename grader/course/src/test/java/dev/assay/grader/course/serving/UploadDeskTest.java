@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -233,14 +234,41 @@ class UploadDeskTest {
     }
 
     @Test
-    void aHoldAfterTheFirstUploadRefusesNoUpload() throws Exception {
+    void aHoldForASolutionClosesOnlyAnAssignmentWithoutWork() {
+        assertFalse(heldForASolution().isShown(LAB, server.now()));
         send(zip(60));
         server.settle();
-        server.stops.put(LAB, "it contains the solution to an open lab");
+
+        assertFalse(heldForASolution().isReleased(LAB, server.now()));
+        assertTrue(
+                heldForASolution().lab(server.member("bo"), LAB, server.now()).isPresent());
+    }
+
+    private CourseView heldForASolution() {
+        CourseView view = server.course().view();
+        ServedLab lab = view.labs().get(LAB);
+        ServedLab held = new ServedLab(
+                lab.assignment(), lab.inputs(), Optional.of("it has a solution"), false, false, lab.audience());
+        return new CourseView(
+                view.course(),
+                view.ledger(),
+                view.term(),
+                view.members(),
+                view.program(),
+                Map.of(LAB, held),
+                view.grades(),
+                view.objection(),
+                view.calculatedAt());
+    }
+
+    @Test
+    void undeclaredTestsCloseAnAssignmentEvenAfterAnUpload() throws Exception {
+        send(zip(60));
+        server.settle();
+        server.stops.put(LAB, "it has undeclared tests");
         server.restart();
 
-        assertFalse(server.course().view().isReleased(LAB, server.now()));
-        assertFalse(isRetry(send("bo", LAB, zip(70), "")));
+        assertFalse(server.course().view().isShown(LAB, server.now()));
     }
 
     @Test
