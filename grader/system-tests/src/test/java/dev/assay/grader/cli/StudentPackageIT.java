@@ -157,7 +157,7 @@ class StudentPackageIT {
         assertFalse(help.output().matches("(?s).*\n  (grade|verify|skeleton|publish) .*"), help.output());
         Run grade = assay("grade", "raft-election", ".");
         assertEquals(2, grade.exitCode(), grade.output());
-        assertTrue(grade.output().contains("`assay check` runs the public tests"), grade.output());
+        assertTrue(grade.output().contains("`assay check` runs all tests that a project has"), grade.output());
     }
 
     @Test
