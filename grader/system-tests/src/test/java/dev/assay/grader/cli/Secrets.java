@@ -38,7 +38,7 @@ final class Secrets {
             Pattern.compile("(?s)\\b(title|hint) = (\"(?:[^\"\\\\]|\\\\.)*\"[\\s+]*)+");
     /** Quotes only public names: a stress test, and methods of the contract. */
     private static final Pattern WORKLOAD = Pattern.compile("@AlsoRuns\\([^)]*\\)");
-    private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
+    private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*)\"");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
     private static final int SHORTEST_LINE = 25;
     private static final int SHORTEST_TEXT = 9;
