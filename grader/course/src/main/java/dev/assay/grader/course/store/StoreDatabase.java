@@ -36,7 +36,7 @@ import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
- * The database that a class store lies in: a file (SQLite), or a PostgreSQL server by its URL. Opens it, and runs
+ * The database that has a class store: a file (SQLite), or a PostgreSQL server by its URL. Opens it, and runs
  * statements, which both understand. Outside this package, only the conversion of older databases uses it.
  */
 public final class StoreDatabase implements AutoCloseable {

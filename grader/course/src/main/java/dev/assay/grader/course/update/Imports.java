@@ -181,7 +181,7 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
         return readings.add(reading, comparable, corrected);
     }
 
-    /** Whether a new reading of the same file has an earlier row at another time, with other sources, or as somebody else's. */
+    /** Whether a new reading of the same file has an earlier row at another time, with other sources, or as another student's. */
     private static boolean isCorrected(Submission old, List<Submission> rows) {
         List<Submission> own = rows.stream()
                 .filter(row -> row.isReceived() && row.account().equals(old.account()))

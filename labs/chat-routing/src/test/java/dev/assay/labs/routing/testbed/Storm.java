@@ -117,7 +117,8 @@ public final class Storm {
                                     "backoff",
                                     "Late in a long outage, the devices made more attempts than the contract allows.",
                                     "From minute %d to minute %d of an outage, a device made %.1f attempts a minute on average. The limit is 6."
-                                            .formatted(1 + period * periodMinutes, 1 + (period + 1) * periodMinutes, rate))
+                                            .formatted(
+                                                    1 + period * periodMinutes, 1 + (period + 1) * periodMinutes, rate))
                             .withHint("The pauses must average 10 s or more, however many attempts have failed. A shift"
                                     + " or a product overflows after some dozen doublings, so cap the window first.");
                 }
